@@ -7,7 +7,7 @@ RUN apt-get update && apt-get install -y --no-install-recommends fonts-wqy-micro
 WORKDIR /src
 COPY requirements.lock ./
 RUN python -m venv /venv \
- && /venv/bin/pip install --no-cache-dir --require-hashes -r requirements.lock
+ && /venv/bin/pip install --no-cache-dir --no-deps --require-hashes -r requirements.lock
 COPY pyproject.toml README.md LICENSE slack-manifest.yaml ./
 COPY bot ./bot
 COPY playbooks ./playbooks
@@ -15,6 +15,7 @@ COPY docs ./docs
 COPY deploy ./deploy
 RUN pip wheel --no-cache-dir --no-deps -w /wheel . \
  && /venv/bin/pip install --no-cache-dir --no-deps /wheel/netdiag_fleet-*.whl \
+ && /venv/bin/pip check \
  && /venv/bin/pip uninstall -y pip
 
 FROM python:3.12-slim-bookworm

@@ -17,9 +17,10 @@ case ${PREFIX:+not for the unit}$python in
 esac
 
 python3 -m venv --clear "$new"
-"$new/bin/pip" install --quiet --require-hashes -r requirements.lock
+"$new/bin/pip" install --quiet --no-deps --require-hashes -r requirements.lock
 "$new/bin/pip" install --quiet --no-deps .
 [ $# = 0 ] || "$new/bin/pip" install --quiet "$@"
+"$new/bin/pip" check
 "$new/bin/netdiag" --version
 ln -s "$new"/lib/python3*/site-packages/bot/_manual/docs "$new/manual"    # the unit names it
 

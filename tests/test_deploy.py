@@ -92,7 +92,8 @@ def test_nothing_is_built_or_fetched_in_the_last_stage() -> None:
 def test_what_is_installed_is_what_was_locked() -> None:
     installs = [said for said in words("RUN") if "pip install" in said]
     assert "--require-hashes -r requirements.lock" in installs[0]
-    assert all("--no-deps" in said or "--require-hashes" in said for said in installs)
+    assert all("--no-deps" in said for said in installs)
+    assert "/venv/bin/pip check" in " ".join(words("RUN"))
     assert "/venv/bin/pip uninstall -y pip" in " ".join(words("RUN"))
     assert not words("ADD")
     locked = set(re.findall(r"^([\w-]+)==", (ROOT / "requirements.lock").read_text(), re.MULTILINE))
@@ -221,9 +222,10 @@ def test_a_version_is_installed_beside_the_one_that_runs_and_then_takes_its_plac
     assert install(tmp_path, "asyncpg") == (0, ours)
     assert (tmp_path / "netdiag-before" / "bin").is_dir()
     pip = f"{tmp_path}/{ours}/bin/pip install --quiet"
-    locked, package, more = (tmp_path / "log").read_text().splitlines()[1:]
-    assert (locked, package) == (f"{pip} --require-hashes -r requirements.lock", f"{pip} --no-deps .")
+    locked, package, more, check = (tmp_path / "log").read_text().splitlines()[1:]
+    assert (locked, package) == (f"{pip} --no-deps --require-hashes -r requirements.lock", f"{pip} --no-deps .")
     assert more == f"{pip} asyncpg"
+    assert check == f"{tmp_path}/{ours}/bin/pip check"
     (page,) = re.findall(r"^Documentation=file:/opt/(.+)$", UNIT.read_text(), re.MULTILINE)
     assert (tmp_path / page).is_file()
     assert install(tmp_path) == (0, f"{ours}.again")
