@@ -2,7 +2,7 @@
 
 from bot.compat import find_moved_modules
 
-__version__ = "0.2.0.dev0"
+__version__ = "0.3.0.dev0"
 """The version, for the package too. `.dev0` until it is released: docs/development.md, Release."""
 
 find_moved_modules()
