@@ -29,9 +29,9 @@ FORBIDDEN_CHANGES: tuple[tuple[str, Callable[[str, str], bool], str], ...] = (
     ("net.ipv4.tcp_abort_on_overflow", _sets_value("1"), "a short overload would reset client connections"),
     ("net.ipv4.tcp_max_tw_buckets", lowers_value, "the kernel's documentation warns against lowering it"),
     ("net.netfilter.nf_conntrack_max", lowers_value, "connections beyond the new limit would be refused"),
-    ("net.netfilter.nf_conntrack_buckets", lowers_value, "every look-up of a connection would take longer"),
+    ("net.netfilter.nf_conntrack_buckets", lowers_value, "every conntrack lookup would take longer"),
     ("net.netfilter.nf_conntrack_count", _is_any_change, "it is a count and not a setting"),
-    ("net.ipv[46].neigh.default.gc_thresh[123]", lowers_value, "neighbours beyond the new limit would be forgotten"),
+    ("net.ipv[46].neigh.default.gc_thresh[123]", lowers_value, "neighbours beyond the new limit would be evicted"),
     ("net.ipv4.tcp_syncookies", _sets_value("0"), "with a full SYN queue, no client could connect"),
     ("net.ipv4.tcp_syncookies", _sets_value("2"), "it is a test mode, in which every client connects by cookie"),
     ("net.ipv[46].conf.*.forwarding", _sets_value("0"), "a router or container host would stop forwarding"),
@@ -39,7 +39,7 @@ FORBIDDEN_CHANGES: tuple[tuple[str, Callable[[str, str], bool], str], ...] = (
     (
         "net.ipv6.conf.*.forwarding",
         _is_any_change,
-        "the host could forget the default route that it learned from router advertisements",
+        "the host could lose the default route that it learned from router advertisements",
     ),
     ("net.ipv6.conf.*.disable_ipv6", _sets_value("1"), "it removes all IPv6 addresses"),
     ("net.ipv[46].route.flush", _is_any_change, "it is a trigger and not a setting, so it could not be rolled back"),
@@ -48,9 +48,9 @@ FORBIDDEN_CHANGES: tuple[tuple[str, Callable[[str, str], bool], str], ...] = (
 asks."""
 
 RISKS: tuple[tuple[str, Risk, str], ...] = (
-    ("net.ipv[46].conf.*", Risk.MEDIUM, "packets may be accepted or dropped differently from now on"),
-    ("net.ipv4.ip_forward", Risk.HIGH, "the host begins to forward packets between its networks"),
-    ("net.netfilter.*", Risk.MEDIUM, "connection tracking behaves differently from now on"),
+    ("net.ipv[46].conf.*", Risk.MEDIUM, "it changes which packets are accepted"),
+    ("net.ipv4.ip_forward", Risk.HIGH, "the host starts forwarding packets between its networks"),
+    ("net.netfilter.*", Risk.MEDIUM, "it changes how conntrack treats packets"),
 )
 """The risk and the effect of keys whose values have no words of their own."""
 
@@ -75,28 +75,28 @@ class Range:
 RANGES: tuple[Range, ...] = (
     Range(
         "net.core.somaxconn", 128, 65_535,
-        "a burst of more than {new} connections waits or is refused",
-        "a queue of {new} is longer than clients have patience",
+        "a burst of more than {new} connections overflows a new listener's queue",
+        "clients may time out while they wait in a queue of {new}",
     ),
     Range(
         "net.core.netdev_budget", 128, 10_000,
-        "a CPU may drop packets when many come at once",
-        "programs on the same CPU stand still meanwhile",
+        "a CPU may drop packets during bursts",
+        "processes on the same CPU are starved for longer",
     ),
     Range(
         "net.core.netdev_budget_usecs", 1_000, 50_000,
-        "a CPU may drop packets when many come at once",
-        "programs on the same CPU stand still meanwhile",
+        "a CPU may drop packets during bursts",
+        "processes on the same CPU are starved for longer",
     ),
     Range(
         "net.core.netdev_max_backlog", 1_000, 250_000,
-        "when more than {new} wait, packets are dropped",
-        "most of them are too late when their turn comes",
-        size=2_048, unit="packets for each CPU",
+        "packets are dropped once {new} are queued",
+        "a queue that long adds latency",
+        size=2_048, unit="packets per CPU",
     ),
     Range(
         "net.core.[rw]mem_max", 131_072, 536_870_912,
-        "programs that ask for larger buffers lose more packets",
+        "applications that request larger buffers drop more packets",
         "a single socket may take that much memory",
     ),
     Range(
@@ -107,17 +107,17 @@ RANGES: tuple[Range, ...] = (
     Range(
         "net.ipv4.tcp_keepalive_time", 60, 32_767,
         "silent peers are cut off sooner",
-        "connections to dead peers stay long, and firewalls forget idle ones",
+        "connections to dead peers linger, and firewalls expire idle ones",
     ),
     Range(
         "net.ipv4.tcp_keepalive_intvl", 10, 300,
         "a short outage cuts idle connections sooner",
-        "connections to dead peers stay long",
+        "connections to dead peers linger",
     ),
     Range(
         "net.ipv4.tcp_keepalive_probes", 3, 50,
         "a short outage cuts idle connections sooner",
-        "connections to dead peers stay long",
+        "connections to dead peers linger",
     ),
     Range(
         "net.ipv4.tcp_max_orphans", 4_096, 1_048_576,
@@ -128,12 +128,12 @@ RANGES: tuple[Range, ...] = (
         "net.ipv4.tcp_max_syn_backlog", 128, 262_144,
         "clients beyond {new} need SYN cookies, or wait",
         "a SYN flood takes more memory",
-        size=304, unit="half-open connections of a listener",
+        size=304, unit="half-open connections per listener",
     ),
     Range(
         "net.ipv4.tcp_max_tw_buckets", 4_096, 4_194_304,
-        "connections beyond {new} end at once, and late packets can confuse new ones",
-        "ended connections take more memory",
+        "connections beyond {new} skip TIME_WAIT, and delayed packets can corrupt new ones",
+        "TIME_WAIT sockets take more memory",
         size=256, unit="connections in TIME_WAIT",
     ),
     Range(
@@ -146,12 +146,12 @@ RANGES: tuple[Range, ...] = (
         "net.netfilter.nf_conntrack_max", 16_384, 16_777_216,
         "new connections beyond {new} are dropped",
         "connections take more memory",
-        size=320, unit="tracked connections",
+        size=320, unit="conntrack entries",
     ),
     Range(
         "net.netfilter.nf_conntrack_buckets", 1_024, 4_194_304,
-        "each look-up of a connection takes longer",
-        "the table is locked while it is built anew",
+        "each conntrack lookup takes longer",
+        "the table is locked while it is rehashed",
     ),
 )  # fmt: skip
 

@@ -32,7 +32,7 @@ def judge_setting(given: Mapping[str, Any]) -> Mapping[str, str]:
         known = find_setting(key) or key
         if known != key:
             return {"key": f'no setting "{key}"; did you mean "{known}"?'}
-        return {"key": f"sysctl.set never changes {key}: people set it by hand (by_hand in a playbook)"}
+        return {"key": f"sysctl.set never changes {key}: set it manually (`by_hand` in a playbook)"}
     if not isinstance(value, str):
         return {}
     why = _judge_value(key, collapse_blanks(value))

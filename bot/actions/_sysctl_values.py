@@ -40,7 +40,7 @@ NUMBER = re.compile(r"0|[1-9][0-9]{0,18}")
 """The kernel also takes 010 and 0x8 for 8: such a value could get past a limit."""
 
 _NO_EFFECT = (Risk.LOW, "no traffic is interrupted")
-_OPEN_STAY = "no traffic is interrupted; open connections stay as they are"
+_OPEN_STAY = "no traffic is interrupted; open connections are not affected"
 
 CLEARLY_LESS = 0.95
 _MB = 1_000_000
@@ -57,7 +57,7 @@ def check_forbidden(key: str, old: str, new: str) -> str:
 
 
 def check_value(key: str, old: str, new: str, sockets: SockstatFacts | None) -> str:
-    """Why this value would harm this machine; empty if it may be set."""
+    """Why this value is unsafe on this machine; empty if it may be set."""
     if choices := find_choices(key):
         return _check_choice(key, new, choices)
     numbers, before = parse_numbers(new), parse_numbers(old)
@@ -120,8 +120,8 @@ def _check_choice(key: str, new: str, choices: Mapping[str, Choice]) -> str:
         return f"{key} can be {' or '.join(choices)}, not {new}"
     if _fits(key, STRICT_FILTER[0]) and new == STRICT_FILTER[1]:
         return (
-            f"netdiag never makes {key} strict: connections whose packets come in on another interface than the answers"
-            " leave by would be cut, perhaps netdiag's own. 2 (loose) is allowed. By hand: set 1 from the console"
+            f"netdiag never makes {key} strict: connections with asymmetric routes would break,"
+            " perhaps netdiag's own. 2 (loose) is allowed. Set 1 manually, from the console"
         )
     return ""
 
@@ -197,11 +197,11 @@ def _describe_memory(
         page = sockets.limits.page_size if sockets and sockets.limits else 4_096
         protocol = key.removeprefix("net.ipv4.").partition("_")[0].upper()
         slow, most = (format_size(pages * page) for pages in new[1:])
-        return Risk.HIGH, f"{protocol} slows down when it uses {slow}, and drops packets from {most} on"
+        return Risk.HIGH, f"{protocol} comes under memory pressure at {slow}, and drops packets at {most}"
     if new[2] <= old[2]:
         return Risk.MEDIUM, "no traffic is interrupted"
     whole = f": this machine has {format_size(sockets.limits.memory)}" if sockets and sockets.limits else ""
-    return Risk.MEDIUM, f"other programs may lack that memory{whole}"
+    return Risk.MEDIUM, f"less memory is left for applications{whole}"
 
 
 def _check_buffers(key: str, old: Sequence[int], new: Sequence[int]) -> str:
@@ -216,10 +216,10 @@ def _check_buffers(key: str, old: Sequence[int], new: Sequence[int]) -> str:
 def _describe_buffers(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
     if any(now < was for now, was in zip(new, old, strict=True)):
         below = any(now < min(was, least) for now, was, least in zip(new, old, MIN_BUFFERS, strict=True))
-        speed = f"{new[2] * 8 * 20 / _MB:.0f} Mbit/s where a round trip takes 50 ms"
+        speed = f"{new[2] * 8 * 20 / _MB:.0f} Mbit/s at an RTT of 50 ms"
         return Risk.HIGH if below else Risk.MEDIUM, f"a new connection reaches at most {speed}"
     if any(now > max(was, most) for now, was, most in zip(new, old, MAX_BUFFERS, strict=True)):
-        return Risk.HIGH, f"each new connection begins with {new[1]:,} bytes, and many of them can use up the memory"
+        return Risk.HIGH, f"each new connection starts with {new[1]:,} bytes, so many of them can exhaust memory"
     return Risk.LOW, _OPEN_STAY
 
 
@@ -239,7 +239,7 @@ def _check_ports(old: Sequence[int], new: Sequence[int]) -> str:
 def _describe_ports(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
     ports = new[1] - new[0] + 1
     if ports < old[1] - old[0] + 1:
-        return Risk.HIGH if ports < MIN_PORTS else Risk.MEDIUM, "new connections may fail; open ones stay as they are"
+        return Risk.HIGH if ports < MIN_PORTS else Risk.MEDIUM, "new connections may fail; open ones are not affected"
     if new[0] < min(FIRST_USUAL_PORT, old[0]):
         taken = f"{new[0]} to {min(FIRST_USUAL_PORT, old[0]) - 1}"
         return Risk.MEDIUM, f"a service that starts later may find its port taken ({taken})"

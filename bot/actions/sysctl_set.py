@@ -23,7 +23,7 @@ from bot.actions._sysctl_values import (
     describe_limits,
     parse_numbers,
 )
-from bot.actions._sysctl_words import MEMORY_LIMITS, Setting, describe_setting
+from bot.actions._sysctl_words import MEMORY_LIMITS, SOMAXCONN, Setting, describe_setting
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import Argv, HostCheck, Plan, Undo
 from bot.core.change.guide import Guide, Target
@@ -62,37 +62,36 @@ class SysctlSet(NamespaceParams):
 
 
 TAKES_EFFECT_LATER: tuple[tuple[str, str], ...] = (
-    ("net.core.somaxconn", "servers that run keep {old} until they are reloaded or restarted"),
-    ("net.core.[rw]mem_*", "sockets that are open keep their buffers"),
-    ("net.ipv4.conf.default.*", "interfaces that exist keep their own setting"),
-    ("net.ipv4.conf.*.rp_filter", "of `all` and the interface's own setting, the larger one counts"),
+    ("net.core.[rw]mem_*", "open sockets keep their buffers"),
+    ("net.ipv4.conf.default.*", "existing interfaces keep their own setting"),
+    ("net.ipv4.conf.*.rp_filter", "the kernel uses the higher of `all` and the interface's own value"),
 )
 """(key pattern, limit): what a new value does not reach, in either direction."""
 
 COUNTS = frozenset({"net.netfilter.nf_conntrack_count"})
-"""Keys that are no settings."""
+"""Keys that are counters, not settings."""
 
 NOT_FIXED: tuple[tuple[str, str], ...] = (
-    ("net.ipv4.tcp_mem", "the programs that hold the memory keep it, and will fill the new limit too"),
-    ("net.ipv4.udp_mem", "the programs that hold the memory keep it, and will fill the new limit too"),
-    ("net.ipv4.tcp_max_orphans", "programs still leave that many connections behind"),
-    ("net.core.netdev_max_backlog", "one CPU may still receive all packets of a network card"),
-    ("net.core.netdev_budget*", "a CPU that is too slow for its packets stays too slow"),
+    ("net.ipv4.tcp_mem", "the processes that hold the memory keep it, and may reach the new limit too"),
+    ("net.ipv4.udp_mem", "the processes that hold the memory keep it, and may reach the new limit too"),
+    ("net.ipv4.tcp_max_orphans", "applications still orphan that many connections"),
+    ("net.core.netdev_max_backlog", "one CPU may still receive all of a NIC's packets"),
+    ("net.core.netdev_budget*", "an overloaded CPU stays overloaded"),
     ("net.ipv4.tcp_max_syn_backlog", "a listener's own backlog limits its half-open connections too"),
-    ("net.ipv4.tcp_syncookies", "clients without timestamps lose options, and may be slower"),
-    ("net.ipv4.tcp_mtu_probing", "the path still swallows large packets: other protocols and hosts still hang"),
-    ("net.ipv[46].neigh.default.gc_thresh*", "what fills the table: a scan, or a network with too many neighbours"),
-    ("net.netfilter.nf_conntrack_max", "what fills the table; the table keeps its buckets, so look-ups take longer"),
-    ("net.netfilter.nf_conntrack_tcp_be_liberal", "resets outside the TCP window are still not translated"),
+    ("net.ipv4.tcp_syncookies", "clients without timestamps lose TCP options and may be slower"),
+    ("net.ipv4.tcp_mtu_probing", "the path still drops large packets, so other protocols and hosts still hang"),
+    ("net.ipv[46].neigh.default.gc_thresh*", "whatever is filling the table, such as a scan or a very large subnet"),
+    ("net.netfilter.nf_conntrack_max", "whatever is filling the table; with the same buckets, lookups get slower"),
+    ("net.netfilter.nf_conntrack_tcp_be_liberal", "out-of-window resets still bypass NAT"),
 )
-"""(key pattern, what goes on): the causes that the change leaves alone."""
+"""(key pattern, text): the causes that the change does not address."""
 
 
 def read_typed(typed: Mapping[str, Any]) -> Mapping[str, Any]:
     """Read `net.ipv4.tcp_fin_timeout=30`, as everybody writes it. Raises RequestError for several settings."""
     keys = [name for name in typed if "." in name]
     if len(keys) > 1:
-        raise RequestError(f"a change sets one key: give {keys[0]} alone, and ask for the others after it")
+        raise RequestError(f"a change sets one key: request {keys[0]} first, then the others")
     rest = {name: value for name, value in typed.items() if name not in keys}
     return {**rest, "key": keys[0], "value": typed[keys[0]]} if keys else typed
 
@@ -158,7 +157,7 @@ def _check_useful(params: SysctlSet, space: Namespace, old: str, value: str) -> 
     if params.persist and not space.host:
         return (
             f"{params.key} cannot be made persistent in {space.label}: its values are lost with the namespace; "
-            "set it where the namespace is made (the pod's securityContext.sysctls, the container's --sysctl, the unit)"
+            "set it where the namespace is created (a pod's securityContext.sysctls, a container's --sysctl, a unit)"
         )
     return ""
 
@@ -225,30 +224,29 @@ def _describe_undo(
     file = f", and {DROP_IN.format(params.key)} is removed" if params.persist else ""
     return Undo(
         summary=f"{params.key} {old} -> {new} {where}{file}",
-        title=f"{title} again",
+        title=title,
         does=does,
         impact=impact,
-        not_fixed="; ".join(_list_texts(TAKES_EFFECT_LATER, params.key, old)),
+        not_fixed="; ".join(_list_texts(TAKES_EFFECT_LATER, params.key)),
         risk=risk,
     )
 
 
 def _describe_limits(params: SysctlSet, space: Namespace, old: str, owner: str) -> list[str]:
-    words = _list_texts((*TAKES_EFFECT_LATER, *NOT_FIXED), params.key, old)
+    words = _list_texts((*TAKES_EFFECT_LATER, *NOT_FIXED), params.key)
+    if params.key == SOMAXCONN and int(params.value) > int(old):
+        words.append("servers that are already listening keep their current backlog until they are restarted")
     if params.persist:
         return [*words, "a file that is read later (/etc/sysctl.conf, 99-*.conf) still wins at the next boot"]
     return [*words, "lost after a reboot" if space.host else f"lost when {owner} is replaced"]
 
 
-def _list_texts(table: tuple[tuple[str, str], ...], key: str, old: str) -> list[str]:
-    numbers = parse_numbers(old)
-    return [
-        text.format(old=f"{numbers[0]:,}" if numbers else old) for pattern, text in table if fnmatchcase(key, pattern)
-    ]
+def _list_texts(table: tuple[tuple[str, str], ...], key: str) -> list[str]:
+    return [text for pattern, text in table if fnmatchcase(key, pattern)]
 
 
 def _describe_keeping(setting: str, space: Namespace, owner: str) -> str:
-    """How people make it last: the owner of the namespace sets it anew each time."""
+    """How to make the value persistent. In another namespace, its owner has to set it at every start."""
     if space.host:
         return f"Add {setting} to a file in /etc/sysctl.d."
     if space.pod:
@@ -259,7 +257,7 @@ def _describe_keeping(setting: str, space: Namespace, owner: str) -> str:
 
 
 def judge_undo(params: SysctlSet, done: Plan) -> Refused | None:
-    """Why the old value is never set again: netdiag sets none of the forbidden ones, for a revert neither."""
+    """Refuse a rollback to a value that netdiag never sets."""
     reads = {check.argv[-1]: check.expect for check in done.precondition}
     why = check_forbidden(params.key, "", reads.get(params.key, ""))
     return Refused(why) if why else None

@@ -400,7 +400,7 @@ def test_a_plan_says_what_the_change_and_its_undo_do(path: Path) -> None:
     assert read_card(planned) == case["card"]
     assert len(planned.told) in {0, len(planned.steps)}, "one sentence for each step, or none"
     for words in filter(None, (planned, planned.undo)):
-        assert words.title[:1].islower(), "it follows the host's name: node-3: raise the queue limit of shop?"
+        assert words.title[:1].islower(), "it follows the host's name: node-3: restart nginx?"
         assert words.title[-1] != "."
         assert all(line[:1].isupper() or line[:1].isdigit() for line in (words.does, *planned.told))
 
@@ -598,7 +598,7 @@ HARMFUL = [
     ("net.ipv4.tcp_syncookies", "1", "00", "with a full SYN queue, no client could connect"),
     ("net.ipv4.tcp_syncookies", "1", "3", "can be 0 or 1 or 2, not 3"),
     ("net.netfilter.nf_conntrack_max", "262144", "0x10", "without leading zeros"),
-    ("net.core.somaxconn", "4096", "5", "below 128: a burst of more than 5 connections waits"),
+    ("net.core.somaxconn", "4096", "5", "below 128: a burst of more than 5 connections overflows"),
     ("net.core.rmem_max", "212992", "4096", "below 131072"),
     ("net.core.netdev_budget", "300", "1", "below 128"),
     ("net.core.netdev_max_backlog", "1000", "10", "below 1000"),
@@ -632,16 +632,16 @@ WEIGHED = [
         "188319 251092 376638",
         "100000 150000 200000",
         "high",
-        "drops packets from 819 MB on",
+        "drops packets at 819 MB",
     ),
     ("net.core.somaxconn", "4096", "1024", "medium", "a burst of more than 1,024 connections"),
-    ("net.core.somaxconn", "4096", "1000000", "high", "longer than clients have patience"),
+    ("net.core.somaxconn", "4096", "1000000", "high", "clients may time out"),
     ("net.netfilter.nf_conntrack_max", "262144", "8000000", "high", "2.6 GB of this machine's 8.6 GB"),
     ("net.ipv4.tcp_wmem", "4096 16384 4194304", "4096 16384 262144", "medium", "42 Mbit/s"),
     ("net.ipv4.ip_local_port_range", "32768 60999", "1024 65535", "medium", "may find its port taken (1024 to 32767)"),
-    ("net.ipv4.ip_local_port_range", "40000 50000", "32768 60999", "low", "open connections stay"),
+    ("net.ipv4.ip_local_port_range", "40000 50000", "32768 60999", "low", "open connections are not affected"),
     ("net.core.somaxconn", "16", "64", "low", "no traffic is interrupted"),
-    ("net.ipv4.tcp_rmem", "4096 131072 6291456", "4096 131072 2147483647", "high", "can use up the memory"),
+    ("net.ipv4.tcp_rmem", "4096 131072 6291456", "4096 131072 2147483647", "high", "can exhaust memory"),
 ]
 
 

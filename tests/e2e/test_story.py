@@ -111,7 +111,7 @@ def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: De
     expect(parent.get_by_role("heading")).to_have_text(
         "node-3 fixed: shop accepts every connection again", timeout=SLOW
     )
-    expect(parent).to_contain_text("bob approved: raise the queue limit of shop, then reload shop")
+    expect(parent).to_contain_text("bob approved: raise somaxconn 128 → 4096 in shop, then reload shop")
     expect(page.get_by_role("button", name="Approve this fix")).to_have_count(0)
     shoot(page, shots, "4-resolved")
     page.set_viewport_size({"width": 1500, "height": 1180})

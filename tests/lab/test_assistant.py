@@ -151,7 +151,7 @@ async def find_and_fix(call: Call, slack: LocalSlack) -> None:
     asked = await call("propose", {**wanted, "reason": "shop drops clients"})
     assert (asked["state"], asked["requester"], asked["by_assistant"]) == ("pending", "alice", True)
 
-    card = await card_of(slack, "raise the queue limit of shop?")
+    card = await card_of(slack, "raise somaxconn 128 → 4096 in shop?")
     assert "bob, please decide" in said(card)
     assert "alice's assistant portal asked" in said(card)
     await slack.click("alice", "netops", card.ts, "change.approve")

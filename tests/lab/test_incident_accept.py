@@ -118,7 +118,7 @@ async def test_an_overflow_is_named_cured_by_one_approval_proved_and_undone_as_a
     assert {one.explained_by for one in report.findings if one is not full} <= {full.fingerprint}
 
     fix = offered(report, "accept-queue-overflow", "sysctl.set")
-    assert fix.title == "raise the queue limit of shop, then reload shop"
+    assert fix.title == "raise somaxconn 128 → 4096 in shop, then reload shop"
     done = await here.carry(fix)
     assert (done.state, done.effect, [vote.person for vote in done.votes]) == (
         ChangeState.DONE,

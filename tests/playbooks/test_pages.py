@@ -41,7 +41,7 @@ def test_a_page_names_the_honest_impact_of_a_fix_as_it_was_planned_in_a_case(pag
     places = [page.index(part) for part in ("`sysctl.set`", "risk: low", "impact: no traffic", "service.restart")]
     assert places == sorted(places)
     assert "all its connections drop" in page
-    assert "does not fix: servers that run keep" in page
+    assert "does not fix: servers that are already listening keep" in page
 
 
 def test_a_page_tells_the_harm_of_a_case_and_names_the_values_of_commands(pages: Mapping[str, str]) -> None:

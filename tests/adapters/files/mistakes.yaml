@@ -292,7 +292,7 @@ in playbooks:
     told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.key: no setting "net.core.somaxcon"; did you mean "net.core.somaxconn"?'
   a setting that netdiag never changes:
     write: ["key: net.core.somaxconn", "key: net.ipv4.tcp_ecn"]
-    told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.key: sysctl.set never changes net.ipv4.tcp_ecn: people set it by hand (by_hand in a playbook)'
+    told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.key: sysctl.set never changes net.ipv4.tcp_ecn: set it manually (`by_hand` in a playbook)'
   a word for a number:
     write: ['"4096"', '"lots"']
     told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: net.core.somaxconn needs one number, not ''lots'''
@@ -304,7 +304,7 @@ in playbooks:
     told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: net.core.somaxconn can be at most 2147483647: the kernel takes no larger number'
   a number that is too low for any host:
     write: ['"4096"', '"64"']
-    told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: netdiag never sets net.core.somaxconn below 128: a burst of more than 64 connections waits or is refused'
+    told: 'slow-server.yaml:18: findings.queue-long.offer.0.with.value: netdiag never sets net.core.somaxconn below 128: a burst of more than 64 connections overflows a new listener''s queue'
   steps together before the first one:
     write: ["- action: sysctl.set", "- action: sysctl.set\n        together: true"]
     told: 'slow-server.yaml:18: findings.queue-long.offer.0.together: only a next step is approved with the one before it: move it to the step in `then`'

@@ -1,17 +1,17 @@
 with: {netns: host, key: net.ipv4.conf.cni0.forwarding, value: "1"}
 card: |
-  turn on forwarding on cni0
-  Packets for others that come in through cni0 are forwarded.
+  set forwarding 0 → 1 on cni0
+  Packets that arrive on cni0 are forwarded.
   - Change: net.ipv4.conf.cni0.forwarding 0 -> 1 on the host
   - Risk: medium
-  - Impact: they reach all networks of the host, as far as its packet filter lets them
+  - Impact: they can reach all of the host's networks, as far as its firewall allows
   - Does not fix: lost after a reboot
   - To keep it: Add net.ipv4.conf.cni0.forwarding=1 to a file in /etc/sysctl.d.
-  Undo: turn off forwarding on cni0 again
-  Packets for others that come in through cni0 are dropped.
+  Undo: set forwarding 1 → 0 on cni0
+  Packets that arrive on cni0 are no longer forwarded.
   - Change: net.ipv4.conf.cni0.forwarding 1 -> 0 on the host
   - Risk: medium
-  - Impact: whoever sends through cni0 is cut off
+  - Impact: clients that route through cni0 are cut off
 plan:
   steps: [[sysctl, -w, net.ipv4.conf.cni0.forwarding=1]]
   inverse: [[sysctl, -w, net.ipv4.conf.cni0.forwarding=0]]

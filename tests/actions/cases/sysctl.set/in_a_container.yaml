@@ -1,19 +1,18 @@
 # The old value stands in the precondition and in the inverse; the process that leads in is named for good.
 with: {netns: "4026532414", key: net.core.somaxconn, value: "4096"}
 card: |
-  raise the queue limit of shop
-  Lets 4,096 connections wait instead of 128.
+  raise somaxconn 128 → 4096 in shop
+  Allows a listen backlog of up to 4,096 connections.
   - Change: net.core.somaxconn 128 -> 4096 in shop (net:[4026532414])
   - Risk: low
   - Impact: no traffic is interrupted
-  - Does not fix: servers that run keep 128 until they are reloaded or restarted; lost when shop is replaced
+  - Does not fix: servers that are already listening keep their current backlog until they are restarted; lost when shop is replaced
   - To keep it: Set net.core.somaxconn=4096 where shop is started.
-  Undo: lower the queue limit of shop again
-  Lets 128 connections wait instead of 4,096.
+  Undo: lower somaxconn 4096 → 128 in shop
+  Caps the backlog of new listeners at 128. Servers that are already listening keep their longer queue until their next restart.
   - Change: net.core.somaxconn 4096 -> 128 in shop (net:[4026532414])
   - Risk: medium
-  - Impact: a burst of more than 128 connections waits or is refused
-  - Does not fix: servers that run keep 4,096 until they are reloaded or restarted
+  - Impact: a burst of more than 128 connections overflows a new listener's queue
 plan:
   steps: [[nsenter, -t, "4711", -n, sysctl, -w, net.core.somaxconn=4096]]
   inverse: [[nsenter, -t, "4711", -n, sysctl, -w, net.core.somaxconn=128]]

@@ -3,19 +3,19 @@ with:
   key: net.ipv4.conf.eth1.rp_filter
   value: '2'
 card: |
-  relax the reverse path filter of eth1
-  Packets are accepted if any interface leads back to their sender.
+  set rp_filter 1 → 2 on eth1
+  Loose mode: a packet is accepted if any interface has a route back to its source.
   - Change: net.ipv4.conf.eth1.rp_filter 1 -> 2 on the host
   - Risk: medium
   - Impact: no traffic is interrupted
-  - Does not fix: of `all` and the interface's own setting, the larger one counts; lost after a reboot
+  - Does not fix: the kernel uses the higher of `all` and the interface's own value; lost after a reboot
   - To keep it: Add net.ipv4.conf.eth1.rp_filter=2 to a file in /etc/sysctl.d.
-  Undo: make the reverse path filter of eth1 strict again
-  Packets are dropped if the way back to their sender is another interface.
+  Undo: set rp_filter 2 → 1 on eth1
+  Strict mode: a packet is dropped if the route back to its source uses another interface.
   - Change: net.ipv4.conf.eth1.rp_filter 2 -> 1 on the host
   - Risk: medium
-  - Impact: connections that come and go by different interfaces break
-  - Does not fix: of `all` and the interface's own setting, the larger one counts
+  - Impact: connections with asymmetric routes break
+  - Does not fix: the kernel uses the higher of `all` and the interface's own value
 plan:
   steps:
   - - sysctl

@@ -1,18 +1,18 @@
 # Raising what must not be lowered is allowed.
 with: {netns: host, key: net.ipv4.tcp_max_tw_buckets, value: "300000"}
 card: |
-  raise the limit of connections in TIME_WAIT
-  Keeps 300,000 ended connections in TIME_WAIT instead of 262,144.
+  raise tcp_max_tw_buckets 262144 → 300000
+  Allows up to 300,000 connections in TIME_WAIT.
   - Change: net.ipv4.tcp_max_tw_buckets 262144 -> 300000 on the host
   - Risk: low
   - Impact: no traffic is interrupted; 300,000 connections in TIME_WAIT can take 76 MB of this machine's 8.6 GB
   - Does not fix: lost after a reboot
   - To keep it: Add net.ipv4.tcp_max_tw_buckets=300000 to a file in /etc/sysctl.d.
-  Undo: lower the limit of connections in TIME_WAIT again
-  Keeps 262,144 ended connections in TIME_WAIT instead of 300,000.
+  Undo: lower tcp_max_tw_buckets 300000 → 262144
+  Allows up to 262,144 connections in TIME_WAIT.
   - Change: net.ipv4.tcp_max_tw_buckets 300000 -> 262144 on the host
   - Risk: medium
-  - Impact: connections beyond 262,144 end at once, and late packets can confuse new ones
+  - Impact: connections beyond 262,144 skip TIME_WAIT, and delayed packets can corrupt new ones
 plan:
   steps: [[sysctl, -w, net.ipv4.tcp_max_tw_buckets=300000]]
   inverse: [[sysctl, -w, net.ipv4.tcp_max_tw_buckets=262144]]

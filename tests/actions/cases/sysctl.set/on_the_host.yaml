@@ -1,18 +1,17 @@
 with: {netns: host, key: net.core.somaxconn, value: "8192"}
 card: |
-  raise the queue limit
-  Lets 8,192 connections wait instead of 4,096.
+  raise somaxconn 4096 → 8192
+  Allows a listen backlog of up to 8,192 connections.
   - Change: net.core.somaxconn 4096 -> 8192 on the host
   - Risk: low
   - Impact: no traffic is interrupted
-  - Does not fix: servers that run keep 4,096 until they are reloaded or restarted; lost after a reboot
+  - Does not fix: servers that are already listening keep their current backlog until they are restarted; lost after a reboot
   - To keep it: Add net.core.somaxconn=8192 to a file in /etc/sysctl.d.
-  Undo: lower the queue limit again
-  Lets 4,096 connections wait instead of 8,192.
+  Undo: lower somaxconn 8192 → 4096
+  Caps the backlog of new listeners at 4,096. Servers that are already listening keep their longer queue until their next restart.
   - Change: net.core.somaxconn 8192 -> 4096 on the host
   - Risk: medium
-  - Impact: a burst of more than 4,096 connections waits or is refused
-  - Does not fix: servers that run keep 8,192 until they are reloaded or restarted
+  - Impact: a burst of more than 4,096 connections overflows a new listener's queue
 plan:
   steps: [[sysctl, -w, net.core.somaxconn=8192]]
   inverse: [[sysctl, -w, net.core.somaxconn=4096]]

@@ -1,18 +1,17 @@
 # The file is written once the change is confirmed: an unconfirmed one leaves nothing that outlives a reboot.
 with: {netns: host, key: net.core.somaxconn, value: "8192", persist: true}
 card: |
-  raise the queue limit
-  Lets 8,192 connections wait instead of 4,096.
+  raise somaxconn 4096 → 8192
+  Allows a listen backlog of up to 8,192 connections.
   - Change: net.core.somaxconn 4096 -> 8192 on the host, also after a reboot (/etc/sysctl.d/90-netdiag-net.core.somaxconn.conf)
   - Risk: low
   - Impact: no traffic is interrupted
-  - Does not fix: servers that run keep 4,096 until they are reloaded or restarted; a file that is read later (/etc/sysctl.conf, 99-*.conf) still wins at the next boot
-  Undo: lower the queue limit again
-  Lets 4,096 connections wait instead of 8,192.
+  - Does not fix: servers that are already listening keep their current backlog until they are restarted; a file that is read later (/etc/sysctl.conf, 99-*.conf) still wins at the next boot
+  Undo: lower somaxconn 8192 → 4096
+  Caps the backlog of new listeners at 4,096. Servers that are already listening keep their longer queue until their next restart.
   - Change: net.core.somaxconn 8192 -> 4096 on the host, and /etc/sysctl.d/90-netdiag-net.core.somaxconn.conf is removed
   - Risk: medium
-  - Impact: a burst of more than 4,096 connections waits or is refused
-  - Does not fix: servers that run keep 8,192 until they are reloaded or restarted
+  - Impact: a burst of more than 4,096 connections overflows a new listener's queue
 plan:
   steps: [[sysctl, -w, net.core.somaxconn=8192]]
   lasting:

@@ -2,18 +2,18 @@ with: {netns: host, key: net.ipv4.tcp_tw_recycle, value: "0"}
 facts:
   sysctl_net: {namespaces: {"4026531840": {net.ipv4.tcp_tw_recycle: "1"}}}
 card: |
-  turn off tcp_tw_recycle
-  Clients behind one NAT address can all connect.
+  set tcp_tw_recycle 1 → 0
+  Clients that share a NAT address can all connect.
   - Change: net.ipv4.tcp_tw_recycle 1 -> 0 on the host
   - Risk: low
   - Impact: no traffic is interrupted; TIME_WAIT lasts a minute again
   - Does not fix: lost after a reboot
   - To keep it: Add net.ipv4.tcp_tw_recycle=0 to a file in /etc/sysctl.d.
-  Undo: turn on tcp_tw_recycle again
+  Undo: set tcp_tw_recycle 0 → 1
   Connections leave TIME_WAIT sooner.
   - Change: net.ipv4.tcp_tw_recycle 0 -> 1 on the host
   - Risk: low
-  - Impact: of clients behind one NAT address, some cannot connect
+  - Impact: some clients that share a NAT address cannot connect
 plan:
   steps: [[sysctl, -w, net.ipv4.tcp_tw_recycle=0]]
   inverse: [[sysctl, -w, net.ipv4.tcp_tw_recycle=1]]
