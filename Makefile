@@ -1,6 +1,6 @@
 # Common tasks. `make` without a target lists them.
 .DEFAULT_GOAL := help
-.PHONY: help venv demo test linted tested lint chaos bench image year docs pictures lock clean
+.PHONY: help venv demo test linted tested lint machines chaos bench image year docs pictures lock clean
 
 help:  ## list these targets
 	@awk -F':.*## ' '/^[a-z]+:.*## / {printf "make %-8s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -29,6 +29,11 @@ linted:  # beside the tests; prints everything at its end
 
 tested:
 	PYTHONDONTWRITEBYTECODE= .venv/bin/python -m pytest --workers 10  # more than cores: many tests wait for hosts
+
+machines:  ## test against real servers on booted Debian 12 and 13; ARGS goes to pytest
+	@.ci/setup machines
+	@if [ "$$(id -u)" = 0 ] || ! command -v sudo >/dev/null; then exec .venv/bin/python -m pytest tests/machines --timeout 1800 $(ARGS); \
+	else exec sudo .venv/bin/python -m pytest tests/machines --timeout 1800 $(ARGS); fi
 
 chaos:  ## disturb changes at every moment, on real hosts; SEED=N repeats a run
 	@.ci/setup test

@@ -1,0 +1,52 @@
+"""Fixtures for tests on booted machines. `make machines` runs these tests; docs/lab.md describes them."""
+
+import contextlib
+from collections.abc import Callable, Iterator
+
+import pytest
+
+from tests.machines.controller import Netdiag, open_controller
+from tests.machines.machine import Machine
+from tests.machines.network import Network, open_network, unavailable
+from tests.machines.roots import RELEASES
+
+
+@pytest.fixture(scope="session")
+def network() -> Iterator[Network]:
+    if reason := unavailable():
+        pytest.skip(reason)
+    with open_network() as opened:
+        yield opened
+
+
+@pytest.fixture(scope="session")
+def controller(network: Network) -> Iterator[Machine]:
+    with open_controller(network) as booted:
+        yield booted
+
+
+@pytest.fixture(scope="module", params=RELEASES)
+def release(request: pytest.FixtureRequest) -> str:
+    """Every test that uses a machine runs once for each release. `-k debian13` selects one."""
+    return request.param
+
+
+@pytest.fixture
+def boot(controller: Machine, release: str) -> Iterator[Callable[..., Machine]]:
+    """`boot(NAME, *NSPAWN_OPTIONS)` boots a new machine, which is discarded after the test."""
+    with contextlib.ExitStack() as stack:
+        yield lambda name, *options: stack.enter_context(Machine(controller.network, name, release, options=options))
+
+
+@pytest.fixture
+def machine(boot: Callable[..., Machine]) -> Machine:
+    """A new machine named `web`. sshd is running; the other servers are installed but stopped."""
+    return boot("web")
+
+
+@pytest.fixture
+def netdiag(controller: Machine, machine: Machine) -> Netdiag:
+    """A new installation with `machine` in its inventory."""
+    installation = Netdiag(controller)
+    installation.add(machine)
+    return installation

@@ -1,0 +1,101 @@
+"""The machine where alice, bob and carol run this checkout's `netdiag`. It is also the network's DNS server."""
+
+import compileall
+import contextlib
+import json
+import shlex
+import subprocess
+import sys
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Any
+
+from tests.machines.machine import Machine, Result
+from tests.machines.network import DNS_SERVER, Network
+from tests.machines.roots import cached
+
+CHECKOUT = Path(__file__).parents[2]
+LOCK = CHECKOUT / "requirements.lock"
+PEOPLE = ("alice", "bob", "carol")
+
+SET_UP = f"""
+groupadd ops
+for person in {" ".join(PEOPLE)}; do
+    useradd --create-home --shell /bin/bash --groups ops $person
+    runuser -u $person -- sh -c 'ssh-keygen -q -t ed25519 -N "" -f ~/.ssh/id_ed25519'
+done
+printf '#!/bin/sh\\nPYTHONPATH=/opt/checkout:/opt/libraries exec python3 -m bot "$@"\\n' >/usr/local/bin/netdiag
+chmod +x /usr/local/bin/netdiag
+systemd-run --unit=dns dnsmasq -k -C /dev/null --no-resolv --no-hosts --bind-interfaces -a {DNS_SERVER} --local=/#/
+"""
+LET_IN = """
+id netdiag || useradd --create-home --shell /bin/sh --password '*' netdiag
+install -d -m 0700 -o netdiag -g netdiag /home/netdiag/.ssh
+cat >>/home/netdiag/.ssh/authorized_keys
+echo 'netdiag ALL=(root) NOPASSWD: /bin/sh ""' >/etc/sudoers.d/netdiag
+chmod 0440 /etc/sudoers.d/netdiag
+"""
+
+
+def pip(command: str, python: str, *words: str | Path) -> None:
+    """Install or download wheels for a machine's Python version, which need not be the one that runs the tests."""
+    options = ["--quiet", "--disable-pip-version-check", "--only-binary=:all:", f"--python-version={python}"]
+    subprocess.run([sys.executable, "-m", "pip", command, *options, *words], check=True)
+
+
+@contextlib.contextmanager
+def open_controller(network: Network) -> Iterator[Machine]:
+    def install(target: Path) -> None:
+        pip("install", "3.11", "--no-deps", "--require-hashes", "-r", LOCK, "--target", target)
+
+    libraries = cached("libraries", LOCK.read_text(), install)
+    compileall.compile_dir(CHECKOUT / "bot", quiet=1)  # the mount is read-only, so each command would compile it again
+    mounts = [f"--bind-ro={CHECKOUT}:/opt/checkout", f"--bind-ro={libraries}:/opt/libraries"]
+    with Machine(network, "controller", "debian12", address=DNS_SERVER, options=mounts) as controller:
+        controller.sh(SET_UP)
+        yield controller
+
+
+class Netdiag:
+    """One installation on the controller: the files that `netdiag init` writes, and a store that the team shares."""
+
+    def __init__(self, controller: Machine, people: Sequence[str] = PEOPLE) -> None:
+        self.controller, self.people = controller, people
+        self.directory = controller.sh("mktemp -d /srv/netdiag-XXXXXX")
+        controller.sh(f"install -d -m 2770 -g ops {self.directory} {self.directory}/state")
+
+    def add(self, *machines: Machine) -> None:
+        """Create the login and its sudo rule on each machine, and add the machines with `netdiag init`."""
+        keys = self.controller.sh("cat /home/*/.ssh/id_ed25519.pub") + "\n"
+        for machine in machines:
+            machine.sh(LET_IN, stdin=keys)
+            others = f"$(grep -v ' {machine.name}$' /etc/hosts)"
+            self.controller.sh(f'echo "{others}\n{machine.address} {machine.name}" >/etc/hosts')
+        names = [machine.name for machine in machines]
+        options = ["--user=netdiag", f"--people={','.join(self.people)}", "--accept-new-host-keys", "--yes"]
+        done = self.cli("init", *names, *options)
+        assert done.status == 0, done.stdout + done.stderr
+
+    def cli(self, *words: str, user: str = "alice", within: float = 300) -> Result:
+        """Run `netdiag WORDS` in the installation's directory."""
+        command = f"cd {self.directory}; COLUMNS=160 NETDIAG_STATE=$PWD/state netdiag {shlex.join(words)}"
+        return self.controller.run(command, user=user, within=within)
+
+    def json(self, *words: str, user: str = "alice") -> Any:
+        """The output of `netdiag WORDS --format json`, whatever the exit status."""
+        done = self.cli(*words, "--format=json", user=user)
+        assert done.stdout, done.stderr
+        return json.loads(done.stdout)
+
+    def diagnose(self, machine: Machine, *words: str) -> dict[str, Any]:
+        """The machine's part of the report of `netdiag run`, with `findings` and `proposals`. alice requests it."""
+        (host,) = self.json("run", machine.name, *words)["hosts"]
+        return host
+
+    def pending(self) -> list[dict[str, Any]]:
+        """The changes that are waiting for approval, newest first. `change` is the id of each."""
+        return self.json("changes", "list", "--pending")
+
+    def approve(self, change: str, user: str = "bob") -> dict[str, Any]:
+        """Approve a change and wait for its result: `state`, `reason`, `effect` and so on."""
+        return self.json("approve", change, "--yes", user=user)
