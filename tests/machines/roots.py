@@ -7,7 +7,7 @@ import subprocess
 from collections.abc import Callable
 from pathlib import Path
 
-CACHE = Path(os.environ.get("NETDIAG_MACHINES_CACHE", "/var/cache/netdiag-machines"))
+CACHE = Path(os.environ.get("MACHINES_CACHE", "/var/cache/netdiag-machines"))
 RELEASES = {"debian12": "bookworm", "debian13": "trixie"}
 PACKAGES = (
     "systemd", "systemd-sysv", "systemd-resolved", "dbus", "libpam-systemd", "openssh-server", "sudo", "iproute2",
