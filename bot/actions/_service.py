@@ -38,7 +38,8 @@ class ServiceParams(Params):
     """The service."""
 
     unit: str = Field(min_length=1, max_length=255)
-    """The name that the service manager uses: "nginx.service" under systemd, "nginx" elsewhere."""
+    """The name that the service manager uses: "nginx.service" under systemd, "nginx" elsewhere. A restart also takes a
+    socket unit, such as "app.socket"."""
 
 
 def complete_unit(typed: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
@@ -65,17 +66,20 @@ def find_running_service(params: ServiceParams, snapshot: Snapshot) -> tuple[str
     if isinstance(facts, Refused):
         return facts
     if facts.manager not in MANAGER_COMMANDS:
-        return Refused("this host has no service manager that netdiag supports (systemd, init scripts, OpenRC)")
+        return Refused(
+            "this host has no service manager that netdiag supports (systemd, init scripts, OpenRC)", final=True
+        )
     unit = facts.units.get(params.unit)
     if unit is None or not NAME.fullmatch(params.unit):
         running = (name_service(name) for name, one in facts.units.items() if one.active)
         return Refused(f"there is no service {params.unit!r} on this host{suggest_name(params.unit, running)}")
-    if not unit.active or not unit.main_pid:
+    # systemd knows no main process of a unit that wraps an init script, but its cgroup has processes.
+    if not unit.active or not (unit.main_pid or unit.name in facts.of_pid.values()):
         return Refused(f"{unit.name} is not running: there is nothing to reload or restart")
-    if not unit.invocation:
-        return Refused(f"the start of {unit.name} could not be read, so a restart could not be verified")
+    if not unit.invocation and not unit.started:
+        return Refused(f"the start of {unit.name} could not be read, so a restart could not be verified", final=True)
     why = reason_to_keep_service(unit.name, facts, read_way_in(snapshot))
-    return Refused(why) if why else (facts.manager, unit)
+    return Refused(why, final=True) if why else (facts.manager, unit)
 
 
 def manager_command(manager: str, unit: Unit, verb: str) -> Argv:
@@ -89,7 +93,7 @@ def check_not_restarted(manager: str, unit: Unit) -> tuple[HostCheck, ...]:
         return (
             check_unit_property(unit.name, "ActiveState", "active"),
             check_unit_property(unit.name, "MainPID", str(unit.main_pid)),
-            check_unit_property(unit.name, "InvocationID", unit.invocation),
+            _check_invocation(unit, CompareMode.EQUALS),
         )
     start_time = int(unit.invocation.partition(":")[2])
     return (check_same_process(unit.main_pid, start_time), check_main_process(unit.name, unit.invocation))
@@ -98,8 +102,16 @@ def check_not_restarted(manager: str, unit: Unit) -> tuple[HostCheck, ...]:
 def check_restarted(manager: str, unit: Unit) -> tuple[HostCheck, ...]:
     """Check that the service runs, and was restarted since the visit."""
     if manager == "systemd":
-        return (
-            check_unit_property(unit.name, "ActiveState", "active"),
-            check_unit_property(unit.name, "InvocationID", unit.invocation, CompareMode.DIFFERS),
-        )
+        return (check_unit_property(unit.name, "ActiveState", "active"), _check_invocation(unit, CompareMode.DIFFERS))
     return (check_main_process(unit.name, unit.invocation, CompareMode.DIFFERS),)
+
+
+def check_start_time(unit: str, started: int, compare: CompareMode) -> HostCheck:
+    """Compare the time at which a systemd unit last became active with that of the visit."""
+    return check_unit_property(unit, "ActiveEnterTimestampMonotonic", str(started), compare)
+
+
+def _check_invocation(unit: Unit, compare: CompareMode) -> HostCheck:
+    if not unit.invocation:  # systemd before 232, as on RHEL 7
+        return check_start_time(unit.name, unit.started, compare)
+    return check_unit_property(unit.name, "InvocationID", unit.invocation, compare)

@@ -20,6 +20,8 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
     if isinstance(found, Refused):
         return found
     manager, unit = found
+    if unit.can_reload is False:
+        return Refused(f"{unit.name} does not support reloading (CanReload=no): restart it instead", final=True)
     seen = check_not_restarted(manager, unit)
     able = (check_unit_property(unit.name, "CanReload", "yes"),) if manager == "systemd" else ()
     return Plan(

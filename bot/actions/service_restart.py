@@ -1,25 +1,33 @@
-"""Restarts a service."""
+"""Restarts a service, or a socket unit together with the service that it activates."""
 
-from bot.actions._common import name_service
+from bot.actions._common import check_unit_property, name_service
 from bot.actions._service import (
     ServiceParams,
     check_not_restarted,
     check_restarted,
+    check_start_time,
     find_running_service,
     guide_service,
     manager_command,
 )
+from bot.actions._way_in import read_way_in, reason_to_keep_service
 from bot.core.change.action import Action, Refused
-from bot.core.change.change import Plan
+from bot.core.change.change import CompareMode, HostCheck, Plan
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
+from bot.probes.units import SocketUnit, UnitsFacts
 
 SLOW_SECONDS = 180
 """Seconds that a restart may take: systemd waits 90 s for a service to stop, and again for its start."""
+_IMPACT = "open connections are closed, clients are refused until it is up, and any configuration edits take effect"
+_NOT_FIXED = "whatever made the restart necessary"
 
 
 def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
     """Plan a restart, and a check that the service runs with a new main process."""
+    facts = snapshot.facts("units")
+    if isinstance(facts, UnitsFacts) and params.unit in facts.sockets:
+        return _plan_socket(facts.sockets[params.unit], facts, snapshot)
     found = find_running_service(params, snapshot)
     if isinstance(found, Refused):
         return found
@@ -30,14 +38,46 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
         verify=check_restarted(manager, unit),
         risk=Risk.HIGH,
         step_limit=SLOW_SECONDS,
-        summary=f"restart {unit.name} (main process {unit.main_pid})",
+        summary=f"restart {unit.name}" + (f" (main process {unit.main_pid})" if unit.main_pid else ""),
         title=f"restart {name_service(unit.name)}",
-        does="It starts anew, which frees its memory and file descriptors.",
-        impact=(
-            "all its connections drop, and it does not answer until it is up again; all edits of its configuration take"
-            " effect"
+        does="It starts with new processes and new sockets.",
+        impact=_IMPACT,
+        not_fixed=_NOT_FIXED,
+    )
+
+
+def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> Plan | Refused:
+    """Plan that The socket is closed and opened again. It refuses to do that while the activated service is running."""
+    for name in (socket.name.removesuffix(".socket"), socket.service):
+        if why := name and reason_to_keep_service(name, facts, read_way_in(snapshot)):
+            return Refused(why, final=True)
+    service = facts.units.get(socket.service)
+    running = [service] if service and service.active else []
+    # Any of its other sockets could activate the service again before this one is listening.
+    siblings = [one.name for one in facts.sockets.values() if socket.service and one.service == socket.service]
+    sockets = siblings or [socket.name]
+    stopped = (*sockets, *filter(None, [socket.service]))
+    started = (*sockets, *(one.name for one in running))
+
+    def check_socket(compare: CompareMode) -> tuple[HostCheck, ...]:
+        active = check_unit_property(socket.name, "ActiveState", "active")
+        return active, check_start_time(socket.name, socket.started, compare)
+
+    return Plan(
+        # A plain stop would also stop the units that require these, and the start would not bring them back.
+        steps=(("systemctl", "stop", "--job-mode=ignore-requirements", *stopped), ("systemctl", "start", *started)),
+        precondition=check_socket(CompareMode.EQUALS),
+        verify=(
+            *check_socket(CompareMode.DIFFERS),
+            *(check for one in running for check in check_restarted("systemd", one)),
         ),
-        not_fixed="the reason why the service needs a restart",
+        risk=Risk.HIGH,
+        step_limit=SLOW_SECONDS,
+        summary=f"restart {', '.join(started)}",
+        title=f"restart {socket.name}" + "".join(f" and {name_service(one.name)}" for one in running),
+        does="The socket is closed and opened again.",
+        impact=_IMPACT,
+        not_fixed=_NOT_FIXED,
     )
 
 

@@ -6,6 +6,8 @@ Every action reads this probe, directly or through `netns`, so all of them know 
 import re
 from collections.abc import Mapping, Sequence
 
+from pydantic import Field
+
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading
 from bot.probes._cgroup import parse_cgroup
@@ -23,7 +25,27 @@ class Unit(Facts):
     main_pid: int
     """Pid of its main process; 0 when there is none."""
     invocation: str
-    """Changes at each restart: systemd's InvocationID, otherwise main pid and start time."""
+    """Changes at each restart: systemd's InvocationID, otherwise main pid and start time. Empty under systemd before
+    232, which has no InvocationID."""
+    started: int = 0
+    """When it last became active, in microseconds since boot (ActiveEnterTimestampMonotonic); 0 without systemd."""
+    can_reload: bool | None = None
+    """Whether `systemctl reload` works for it (CanReload); null without systemd."""
+
+
+class SocketUnit(Facts):
+    """A socket unit: systemd listens on behalf of a service, so the socket outlives a restart of that service."""
+
+    name: str
+    """Unit name, such as "app.socket"."""
+    listens: list[str]
+    """Its stream sockets as systemd shows them: "[::]:80", "/run/app.sock"."""
+    service: str
+    """The service that it activates; empty with `Accept=yes`, which starts one instance for each connection."""
+    backlog: int
+    """Its `Backlog=` setting. The kernel caps it at net.core.somaxconn."""
+    started: int
+    """When it last became active, in microseconds since boot (ActiveEnterTimestampMonotonic)."""
 
 
 class UnitsFacts(PartialFacts):
@@ -37,6 +59,8 @@ class UnitsFacts(PartialFacts):
     """Service name by pid (a decimal string), child processes included. Processes without a service are left out."""
     way_in: WayIn | None = None
     """The connection of the visit itself; null in recordings of netdiag 0.1."""
+    sockets: dict[str, SocketUnit] = Field(default_factory=dict)
+    """Active socket units by name; empty without systemd."""
 
 
 # Without systemd, services are known by their pid files.
@@ -82,7 +106,8 @@ set -f; set -- $PLAN; set +f
 how=$1; shift
 case $how in
   systemd)
-    systemctl --no-pager show '*.service' -p Id -p ActiveState -p MainPID -p InvocationID || echo unread
+    systemctl --no-pager show '*.service' '*.socket' -p Id -p ActiveState -p MainPID -p InvocationID \
+      -p ActiveEnterTimestampMonotonic -p CanReload -p Listen -p Backlog -p Triggers -p Accept || echo unread
     echo; echo ---
     grep -sHE '^(0:|[0-9]+:name=systemd):.*\.service' /proc/[0-9]*/cgroup ;;
   files) list_processes ;;
@@ -93,12 +118,21 @@ esac
 )
 
 _NAME = re.compile(r"[A-Za-z0-9:_.\\@-]{1,255}")
+# Old versions of systemd print the first form.
+_STREAM = re.compile(r"^ListenStream=(.+)$|^Listen=(.+) \(Stream\)$", re.MULTILINE)
 
 
 def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> UnitsFacts:
     """Parse the way in, the services, then the processes. Raises ParseError."""
     way, text = split_way_in(readings[-1].text)
     return _parse_services(text).model_copy(update={"way_in": way})
+
+
+def find_socket_unit(facts: UnitsFacts, local: str) -> SocketUnit | None:
+    """The socket unit that listens at an address or path as `ss` prints it."""
+    # systemd shows a dual-stack socket as [::]:80, and ss as *:80.
+    wanted = {local, local.replace("*:", "[::]:", 1), local.replace("*:", "0.0.0.0:", 1)}
+    return next((socket for socket in facts.sockets.values() if wanted.intersection(socket.listens)), None)
 
 
 def _parse_services(text: str) -> UnitsFacts:
@@ -115,7 +149,7 @@ def _parse_services(text: str) -> UnitsFacts:
 
 
 def _parse_systemd(listed: str, cgroups: Sequence[str]) -> UnitsFacts:
-    units = [unit for block in listed.split("\n\n") if (unit := _read_unit(block)) is not None]
+    units = [_read_unit(block) for block in listed.split("\n\n")]
     groups: dict[str, str] = {}
     for line in cgroups:
         file, _, group = line.partition(":")
@@ -125,24 +159,39 @@ def _parse_systemd(listed: str, cgroups: Sequence[str]) -> UnitsFacts:
         groups[pid] = f"{groups[pid]}\n{group}" if pid in groups else group
     return UnitsFacts(
         manager="systemd",
-        units={unit.name: unit for unit in units},
+        units={unit.name: unit for unit in units if isinstance(unit, Unit)},
+        sockets={unit.name: unit for unit in units if isinstance(unit, SocketUnit)},
         of_pid={pid: name for pid, group in groups.items() if (name := parse_cgroup([group]).unit)},
         unseen=["systemctl did not list all services"] if "\nunread\n" in f"\n{listed}" else [],
     )
 
 
-def _parse_unit(block: str) -> Unit | None:
+def _parse_unit(block: str) -> Unit | SocketUnit | None:
     values = dict([line.split("=", 1) for line in block.split("\n") if "=" in line])
     name = values.get("Id", "")
     if not _NAME.fullmatch(name):
         if block.strip() and "unread" not in block.splitlines():
             raise ParseError(f"expected a unit's properties, got {block[:60]!r}")
         return None
+    active = values.get("ActiveState") in ("active", "reloading")
+    started = parse_number(values.get("ActiveEnterTimestampMonotonic") or "0")
+    if name.endswith(".socket"):
+        service = "" if values.get("Accept") == "yes" else values.get("Triggers", "")
+        socket = SocketUnit(
+            name=name,
+            listens=[sanitize_text(old or new, 120) for old, new in _STREAM.findall(block)],
+            service=service if _NAME.fullmatch(service) else "",
+            backlog=parse_number(values.get("Backlog") or "0"),
+            started=started,
+        )
+        return socket if active else None
     return Unit(
         name=name,
-        active=values.get("ActiveState") in ("active", "reloading"),
+        active=active,
         main_pid=parse_number(values.get("MainPID") or "0"),
         invocation=sanitize_text(values.get("InvocationID", ""), 64),
+        started=started,
+        can_reload={"yes": True, "no": False}.get(values.get("CanReload", "")),
     )
 
 

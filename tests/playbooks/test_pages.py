@@ -40,7 +40,7 @@ def test_a_page_names_the_honest_impact_of_a_fix_as_it_was_planned_in_a_case(pag
     page = pages["accept-queue-overflow.md"]
     places = [page.index(part) for part in ("`sysctl.set`", "risk: low", "impact: no traffic", "service.restart")]
     assert places == sorted(places)
-    assert "all its connections drop" in page
+    assert "open connections are closed" in page
     assert "does not fix: servers that are already listening keep" in page
 
 

@@ -25,6 +25,8 @@ class Refused:
     """Why the action was not planned: nothing to do, target not found on this host, unsafe value, or no evidence."""
 
     reason: str
+    final: bool = False
+    """Whether no earlier step of the same fix can lift the refusal. A fix that needs this step is then not proposed."""
 
 
 @dataclass(frozen=True, slots=True)

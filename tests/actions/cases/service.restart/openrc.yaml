@@ -2,11 +2,11 @@ manager: openrc
 with: {unit: shop}
 card: |
   restart shop
-  It starts anew, which frees its memory and file descriptors.
+  It starts with new processes and new sockets.
   - Change: restart shop (main process 99)
   - Risk: high
-  - Impact: all its connections drop, and it does not answer until it is up again; all edits of its configuration take effect
-  - Does not fix: the reason why the service needs a restart
+  - Impact: open connections are closed, clients are refused until it is up, and any configuration edits take effect
+  - Does not fix: whatever made the restart necessary
   There is no undo.
 plan:
   steps: [[rc-service, shop, restart]]

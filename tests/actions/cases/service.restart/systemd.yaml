@@ -1,11 +1,11 @@
 with: {unit: nginx.service}
 card: |
   restart nginx
-  It starts anew, which frees its memory and file descriptors.
+  It starts with new processes and new sockets.
   - Change: restart nginx.service (main process 812)
   - Risk: high
-  - Impact: all its connections drop, and it does not answer until it is up again; all edits of its configuration take effect
-  - Does not fix: the reason why the service needs a restart
+  - Impact: open connections are closed, clients are refused until it is up, and any configuration edits take effect
+  - Does not fix: whatever made the restart necessary
   There is no undo.
 plan:
   steps: [[systemctl, restart, nginx.service]]

@@ -1,0 +1,18 @@
+with: {unit: old.service}
+facts:
+  units:
+    manager: systemd
+    way_in: {processes: [], netns: "1", port: 22, peer: 10.0.0.9, device: eth0}
+    units:
+      old.service: {name: old.service, active: true, main_pid: 0, invocation: 5c3e}
+    of_pid: {"900": old.service}
+card: |
+  restart old
+  It starts with new processes and new sockets.
+  - Change: restart old.service
+  - Risk: high
+  - Impact: open connections are closed, clients are refused until it is up, and any configuration edits take effect
+  - Does not fix: whatever made the restart necessary
+  There is no undo.
+plan:
+  steps: [[systemctl, restart, old.service]]

@@ -1,0 +1,20 @@
+with: {unit: nginx.service}
+facts:
+  units:
+    manager: systemd
+    way_in: {processes: [], netns: "1", port: 22, peer: 10.0.0.9, device: eth0}
+    units:
+      nginx.service: {name: nginx.service, active: true, main_pid: 812, invocation: "", started: 5120344}
+card: |
+  restart nginx
+  It starts with new processes and new sockets.
+  - Change: restart nginx.service (main process 812)
+  - Risk: high
+  - Impact: open connections are closed, clients are refused until it is up, and any configuration edits take effect
+  - Does not fix: whatever made the restart necessary
+  There is no undo.
+plan:
+  steps: [[systemctl, restart, nginx.service]]
+  verify:
+    - [[systemctl, show, -p, ActiveState, nginx.service], equals, ActiveState=active]
+    - [[systemctl, show, -p, ActiveEnterTimestampMonotonic, nginx.service], differs, ActiveEnterTimestampMonotonic=5120344]
