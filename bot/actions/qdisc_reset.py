@@ -1,8 +1,8 @@
 """Empties a stuck transmit queue, or removes the shaper that holds its packets. The link stays up.
 
-`flush` sets txqueuelen to another value and back. For each change the kernel briefly stops all queues of the interface
-and empties them, which frees the sockets of the waiting packets. A queue that the driver has stopped for good stays
-stopped. `default` removes a shaper; the kernel then uses its default queue discipline.
+`flush` changes txqueuelen and restores it. Before Linux 7.1 that resets every qdisc of the interface, which frees the
+sockets of the queued packets. If the backlog is still there, the qdiscs are emptied with `tc` (`_qdisc_flush`). A queue
+that the driver has stopped stays stopped. `default` removes a shaper; the kernel then uses its default qdisc.
 """
 
 import re
@@ -18,18 +18,19 @@ from bot.actions._common import (
     require_facts,
     require_facts_of_namespace,
 )
+from bot.actions._qdisc_flush import QDISC_OPTIONS, READ_BACKLOG, plan_flushes
 from bot.actions._way_in import carries_way_in, read_way_in
 from bot.core.change.action import Action, Refused
-from bot.core.change.change import CompareMode, HostCheck, Plan, Undo
+from bot.core.change.change import Argv, CompareMode, HostCheck, Plan, Undo
 from bot.core.change.guide import Guide
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
+from bot.probes.identity import IdentityFacts
 from bot.probes.links import LinksFacts
 from bot.probes.netns import Namespace
 from bot.probes.qdisc import Qdisc, QdiscFacts
 
 DEVICE = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.@-]{0,14}")
-QDISC_OPTIONS = re.compile(r"[A-Za-z0-9_.+ -]{0,200}")
 RESTORABLE_SHAPERS = frozenset({"tbf"})
 """Shapers that an undo can restore from the output of tc, which rounds its numbers."""
 
@@ -50,6 +51,15 @@ CHANGE_AND_RESTORE = (
     'ip link set dev "$1" txqueuelen "$2"; changed=$?; ip link set dev "$1" txqueuelen "$3" && exit "$changed"'
 )
 """sh: both changes in one step, so that nothing can happen between them. The second one follows in any case."""
+
+KEEPS_BACKLOG_SINCE = (7, 1)
+"""The first Linux release in which a txqueuelen change leaves the queued packets in place."""
+
+FIND_QDISCS = (
+    """shown=$(tc qdisc show dev "$1" | sed 's/ refcnt [0-9]*//; s/$/ /'); shift; """
+    'for wanted; do case $shown in *"$wanted"*) ;; *) echo "no $wanted"; exit ;; esac; done; echo unchanged'
+)
+"""sh: prints "unchanged" if the qdiscs of interface $1 include the text of every further argument."""
 
 
 class QdiscReset(NamespaceParams):
@@ -74,11 +84,13 @@ def plan(params: QdiscReset, snapshot: Snapshot) -> Plan | Refused:
         return Refused(f"no queue of {params.device} was seen {describe_place(space.label)}")
     own = carries_way_in(params.device, space.id, read_way_in(snapshot))
     if params.how == "flush":
-        return _plan_flush(params.device, space, queues, snapshot, own=own)
+        return _plan_flush(params.device, space, queues, facts.default_kind, snapshot, own=own)
     return _plan_default(params.device, space, queues, name_owner(space, snapshot), own=own)
 
 
-def _plan_flush(device: str, space: Namespace, queues: list[Qdisc], snapshot: Snapshot, *, own: bool) -> Plan | Refused:
+def _plan_flush(
+    device: str, space: Namespace, queues: list[Qdisc], default_kind: str, snapshot: Snapshot, *, own: bool
+) -> Plan | Refused:
     """Plan to empty the queues. The packets are lost, so there is no inverse, although all settings stay."""
     links = require_facts(snapshot, "links", LinksFacts)
     if isinstance(links, Refused):
@@ -97,20 +109,58 @@ def _plan_flush(device: str, space: Namespace, queues: list[Qdisc], snapshot: Sn
         argv=("cat", f"/sys/class/net/{device}/tx_queue_len"),
         expect=str(link.tx_queue_len),
     )
-    seen = (*target, index, length)
     waiting = sum(queue.qlen for queue in queues)
+    if not waiting:
+        return Refused(f"the transmit queues of {device} are already empty")
+    flushes = plan_flushes(device, queues, default_kind)
+    # Traffic refills the queues at once, so an empty one cannot be required.
+    allowed = max(waiting // 2, sum(flush.keeps for flush in flushes))
+    steps: dict[Argv, str] = {
+        ("sh", "-c", CHANGE_AND_RESTORE, "sh", device, str(link.tx_queue_len + 1), str(link.tx_queue_len)): (
+            f"Changes the txqueuelen of {device} and restores it, which empties its queues before Linux 7.1."
+        )
+    }
+    for script in dict.fromkeys(flush.script for flush in flushes):
+        commands = [command for flush in flushes if flush.script == script for command in flush.commands]
+        steps["sh", "-c", script, "sh", device, str(allowed), *commands] = (
+            "If the backlog remains, empties the qdiscs with tc and keeps their settings."
+        )
+    if not flushes and _keeps_backlog(snapshot):
+        return Refused(
+            f"netdiag cannot empty {max(queues, key=lambda queue: queue.qlen).kind} on this kernel without losing its "
+            f"configuration. Delete the qdisc of {device} and add it again manually"
+        )
+    backlog = HostCheck(
+        about=f"backlog of {device}",
+        argv=("sh", "-c", READ_BACKLOG, "sh", device, str(allowed)),
+        expect=f"at most {allowed} packets",
+    )
+    seen = (*target, index, length)
+    caveats = "".join(dict.fromkeys(f"; {flush.caveat}" for flush in flushes if flush.caveat))
     return Plan(
-        steps=(("sh", "-c", CHANGE_AND_RESTORE, "sh", device, str(link.tx_queue_len + 1), str(link.tx_queue_len)),),
-        precondition=seen,
-        verify=seen,
+        steps=tuple(steps),
+        precondition=(*seen, *_check_qdiscs(device, [text for flush in flushes for text in flush.before])),
+        verify=(*seen, *_check_qdiscs(device, [text for flush in flushes for text in flush.after]), backlog),
         risk=Risk.MEDIUM,
         summary=f"empty the transmit queues of {device} {describe_place(space.label)}",
         title=f"empty the send queues of {device}",
-        does="Programs whose packets are stuck there can send again.",
-        told=(f"Changes the queue length of {device} and sets it back, which empties its queues.",),
-        impact=f"{_describe_loss(waiting)}; {device} stays up{_describe_pause(device, own=own)}",
+        does="Frees the sockets that the queued packets are holding.",
+        told=tuple(steps.values()),
+        impact=f"{_describe_loss(waiting)}; {device} stays up{caveats}{_describe_pause(device, own=own)}",
         not_fixed="what stopped the queue: packets may pile up again until the driver is reset",
     )
+
+
+def _keeps_backlog(snapshot: Snapshot) -> bool:
+    """Whether the kernel is known to keep its queued packets when txqueuelen changes."""
+    identity = snapshot.facts("identity")
+    release = re.match(r"(\d+)\.(\d+)", identity.kernel) if isinstance(identity, IdentityFacts) else None
+    return release is not None and (int(release[1]), int(release[2])) >= KEEPS_BACKLOG_SINCE
+
+
+def _check_qdiscs(device: str, shown: list[str]) -> tuple[HostCheck, ...]:
+    argv = ("sh", "-c", FIND_QDISCS, "sh", device, *shown)
+    return (HostCheck(about=f"qdiscs of {device}", argv=argv, expect="unchanged"),) if shown else ()
 
 
 def _describe_loss(waiting: int) -> str:
@@ -164,6 +214,7 @@ ACTION = Action(
     title="Reset a transmit queue",
     params=QdiscReset,
     reads=("netns", "qdisc", "links"),
+    may_read=("identity",),
     plan=plan,
     guide=Guide(
         risk="medium; flush counts as high, because it cannot be undone",

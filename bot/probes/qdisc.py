@@ -73,6 +73,9 @@ class QdiscFacts(Facts):
     """Ids of the namespaces that were read."""
     queues: list[Qdisc]
     """Qdiscs that existed for the whole visit, the longest queue first."""
+    default_kind: str = ""
+    """Kind of qdisc that the kernel attaches to an interface without one (net.core.default_qdisc). Empty in a
+    container, which cannot read it."""
 
 
 SCRIPT = r"""
@@ -89,6 +92,8 @@ case $CARRY in *adrift*)
 esac
 echo "in $NETNS_SELF"
 $tc -s qdisc show || exit
+f=/proc/sys/net/core/default_qdisc
+[ ! -r $f ] || { read -r kind <$f; echo "default_qdisc $kind"; }
 set -- $far
 while [ $# -ge 2 ]; do
   [ "$1" = "$NETNS_SELF" ] || ! rows=$(nsenter -t "$2" -n $tc -s qdisc show) || printf 'in %s\n%s\n' "$1" "$rows"
@@ -107,6 +112,7 @@ _SENT = re.compile(
 )
 _BACKLOG = re.compile(r"\s*backlog (?P<backlog>\d{1,20}[KMGT]?b) (?P<qlen>\d{1,12})p requeues \d{1,20}\s*")
 _LIMIT = re.compile(r"\blimit (\d{1,12})p\b")
+_DEFAULT = re.compile(r"^default_qdisc ([\w-]{1,32})$", re.MULTILINE)
 _NOISE = re.compile(r"^(?: refcnt \d{1,10})?(?: bands \d.*)?")
 
 
@@ -129,7 +135,10 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> QdiscFacts:
                 link = by_name.get(row["device"]) if host else None
                 found.append(_build_qdisc(row, was, netns=netns, label=label, host=host, link=link))
     found.sort(key=lambda queue: (-queue.qlen, queue.netns, queue.device))
-    return QdiscFacts(seconds=round(seconds, 2), entered=list(after), queues=found)
+    default = _DEFAULT.search(last.text)
+    return QdiscFacts(
+        seconds=round(seconds, 2), entered=list(after), queues=found, default_kind=default[1] if default else ""
+    )
 
 
 def parse_qdiscs(text: str) -> dict[str, dict[tuple[str, str, str], Mapping[str, str]]]:

@@ -39,15 +39,6 @@ async def test_a_stuck_queue_pins_sockets_that_no_process_owns(queue_lab: Fleet)
     assert (await backlog(queue_lab))[1] == 0
 
 
-async def test_the_queue_is_emptied_by_its_length_and_not_by_promiscuous_mode(queue_lab: Fleet) -> None:
-    await faults.cause_fault(queue_lab, "stuck-queue")
-    await queue_lab.sh("queue-1", "ip link set eth1 promisc on; ip link set eth1 promisc off")
-    assert await used(queue_lab) > 2000
-    await queue_lab.sh("queue-1", "ip link set eth1 txqueuelen 1001")
-    assert await used(queue_lab) < 100
-    await queue_lab.sh("queue-1", "ip link set eth1 txqueuelen 1000")
-
-
 async def test_the_way_in_is_another_leg(queue_lab: Fleet) -> None:
     await faults.cause_fault(queue_lab, "stuck-queue")
     assert "tbf" not in await queue_lab.sh("queue-1", "tc qdisc show dev eth0")

@@ -1,25 +1,22 @@
-# Both hardware queues are emptied. The length is as before afterwards, but the packets are lost: there is no undo.
+# Both hardware queues are emptied. The settings are unchanged afterwards, but the packets are lost: there is no rollback.
 with: {netns: host, device: eth0, how: flush}
+facts:
+  qdisc:
+    default_kind: pfifo_fast
+    queues:
+      - &first {netns: "4026531840", netns_label: host, host: true, device: eth0, kind: pfifo_fast, handle: "0:", parent: ":1",
+          spec: "", qlen: 7, qlen_before: 7, backlog: 700b, limit: 0, packets: 0, drops: 0, overlimits: 0, requeues: 0,
+          drops_ever: 0, driver: hv_netvsc, carrier: true}
+      - {<<: *first, parent: ":2", qlen: 993}
 card: |
   empty the send queues of eth0
-  Programs whose packets are stuck there can send again.
+  Frees the sockets that the queued packets are holding.
   - Change: empty the transmit queues of eth0 on the host
-  - Does: Changes the queue length of eth0 and sets it back, which empties its queues.
+  - Does: Changes the txqueuelen of eth0 and restores it, which empties its queues before Linux 7.1.
+  - Does: If the backlog remains, empties the qdiscs with tc and keeps their settings.
   - Risk: medium
   - Impact: the packets that wait there are lost (1,000 when the host was read); eth0 stays up; connections over eth0 may pause for a moment, netdiag's own too
   - Does not fix: what stopped the queue: packets may pile up again until the driver is reset
   There is no undo.
 plan:
-  steps:
-    - - sh
-      - -c
-      - 'ip link set dev "$1" txqueuelen "$2"; changed=$?; ip link set dev "$1" txqueuelen "$3" && exit "$changed"'
-      - sh
-      - eth0
-      - "1001"
-      - "1000"
   inverse: []
-  precondition:
-    - [[readlink, /proc/self/ns/net], equals, "net:[4026531840]"]
-    - [[cat, /sys/class/net/eth0/ifindex], equals, "2"]
-    - [[cat, /sys/class/net/eth0/tx_queue_len], equals, "1000"]

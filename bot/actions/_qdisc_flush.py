@@ -1,0 +1,117 @@
+"""Works out the `tc` commands that empty an interface's qdiscs, for kernels where a txqueuelen change no longer does.
+
+Linux has no flush command. Taking the link down would work, but it deletes routes and IPv6 addresses. So each qdisc is
+either replaced with an identical one, or its limit is lowered for a moment, which drops the excess packets.
+"""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from bot.probes.qdisc import Qdisc
+
+DEFAULT_HANDLE = "0:"
+"""The handle of a qdisc that the kernel created. `tc` cannot change such a qdisc, so it has the default options."""
+
+QDISC_OPTIONS = re.compile(r"[A-Za-z0-9_.+ -]{0,200}")
+
+TRIMMED_KINDS = frozenset({"fq_codel", "fq", "codel"})
+"""Kinds that drop the packets above a new limit, and keep the options that a change does not name."""
+
+RECREATED_KINDS = frozenset({"pfifo_fast", "pfifo", "bfifo"})
+"""Kinds without filters whose whole configuration `tc` prints."""
+
+_COUNT_BACKLOG = (
+    """n=$(tc -s qdisc show dev "$1" | awk '/^qdisc/ { root = / root / } root && $1 == "backlog" { print $3 + 0 }')"""
+)
+READ_BACKLOG = _COUNT_BACKLOG + '; [ "$n" -le "$2" ] && echo "at most $2 packets" || echo "$n packets"'
+"""sh: prints whether the root qdisc of interface $1, which counts its children too, holds more than $2 packets."""
+
+# Lowering a limit can crash older kernels while the driver has requeued packets (CVE-2025-37992). They never get past
+# this line, because the txqueuelen change has already emptied their queues.
+_STOP_IF_EMPTIED = _COUNT_BACKLOG + '; [ "$n" -gt "$2" ] || exit 0; '
+RUN_TC = _STOP_IF_EMPTIED + 'shift 2; printf "%s\\n" "$@" | tc -force -batch -'
+"""sh: runs the tc commands from $3 on in one process. With -force, a failed one does not skip the one that restores."""
+
+RECREATE_TBF = _STOP_IF_EMPTIED + (
+    """limit=$(tc -r qdisc show dev "$1" | sed -n 's/^qdisc tbf .* root .* limit \\([^ ]*\\).*/\\1/p'); """
+    '[ -n "$limit" ] && printf "%s\\n" "$3" "$4 limit $limit" | tc -force -batch -'
+)
+"""sh: runs the tc commands $3 and $4, adding the root tbf's limit to $4. Without -r, tc prints a latency instead, which
+overflows at the low rate of a stalled shaper."""
+
+REPLACE_HTB_QUEUES = _STOP_IF_EMPTIED + (
+    """tc class show dev "$1" | awk -v d="$1" '$2 == "htb" && / prio / && !/ leaf / { at = " dev " d " parent " $3; """
+    """print "qdisc add" at " pfifo"; print "qdisc del" at }' | tc -batch -"""
+)
+"""sh: attaches a qdisc to each htb leaf class that has none, and deletes it. htb then creates a new built-in queue."""
+
+
+@dataclass(frozen=True, slots=True)
+class Flush:
+    """The commands for one or more qdiscs. `before` and `after` are text that `tc qdisc show` must print then."""
+
+    commands: tuple[str, ...]
+    before: tuple[str, ...]
+    after: tuple[str, ...]
+    keeps: int = 0
+    """Packets that may remain: the lowest limit is 1."""
+    caveat: str = ""
+    script: str = RUN_TC
+    """The shell script that runs the commands. Its first arguments are the device and the backlog that may remain."""
+
+
+def plan_flushes(device: str, queues: Sequence[Qdisc], default_kind: str) -> list[Flush]:
+    """Plan a flush for each of the device's `queues` that holds packets, leaving out kinds that have no safe way."""
+    if all(queue.handle == DEFAULT_HANDLE and queue.parent.startswith(("root", ":")) for queue in queues):
+        return [_replace_defaults(device, queues, default_kind)]
+    return [flush for queue in queues if queue.qlen and (flush := _flush_leaf(device, queue))]
+
+
+def _replace_defaults(device: str, queues: Sequence[Qdisc], default_kind: str) -> Flush:
+    """Replace the kernel's own root qdisc, or its mq with all children, which `tc` cannot address one by one."""
+    kind, root = queues[0].kind, f"dev {device} root"
+    before = tuple(_show(queue) for queue in queues)
+    if kind == default_kind:
+        return Flush((f"qdisc replace {root} pfifo", f"qdisc del {root}"), before, before)
+    # Deleting the root would attach net.core.default_qdisc, which has changed since the interface came up.
+    if queues[0].parent == "root":
+        commands = [f"qdisc replace {root} {kind}"]
+    else:
+        commands = [f"qdisc replace {root} handle 1: mq"]
+        commands += [f"qdisc replace dev {device} parent 1{queue.parent} {queue.kind}" for queue in queues]
+    return Flush(tuple(commands), before, (f"qdisc {kind} ",), caveat="the qdiscs may get new handles")
+
+
+def _flush_leaf(device: str, queue: Qdisc) -> Flush | None:
+    place, shown = f"dev {device} {_position(queue)}", _show(queue)
+    if queue.handle == DEFAULT_HANDLE:
+        after = (f"qdisc {queue.kind} ",)
+        return Flush((f"qdisc replace {place} {queue.kind}",), (shown,), after, caveat="the qdiscs may get new handles")
+    same = f"{place} handle {queue.handle} {queue.kind}"
+    if queue.kind in TRIMMED_KINDS and queue.limit:
+        limited = (f"{shown}limit {queue.limit}p ",)
+        return Flush((f"qdisc change {same} limit 1", f"qdisc change {same} limit {queue.limit}"), limited, limited, 1)
+    if queue.kind in RECREATED_KINDS and QDISC_OPTIONS.fullmatch(queue.spec):
+        # A replacement of the same kind would only change the options, so another kind goes in between.
+        between = "bfifo" if queue.kind == "pfifo" else "pfifo"
+        options = f"limit {queue.limit}" if queue.kind == "pfifo" else queue.spec
+        commands = (f"qdisc replace {place} {between}", f"qdisc replace {same} {options}".strip())
+        configured = (shown + queue.spec,)
+        return Flush(commands, configured, configured)
+    if queue.kind == "tbf" and queue.parent == "root" and QDISC_OPTIONS.fullmatch(queue.spec):
+        options = re.sub(r" (lat|limit) \S+", "", queue.spec)
+        commands = (f"qdisc replace {place} pfifo", f"qdisc replace {same} {options}")
+        caveat = "the rate and burst of tbf are restored as tc prints them, which may be rounded"
+        return Flush(commands, (shown + queue.spec,), (shown,), caveat=caveat, script=RECREATE_TBF)
+    if queue.kind == "htb":
+        return Flush((), (shown,), (shown,), script=REPLACE_HTB_QUEUES)
+    return None
+
+
+def _position(queue: Qdisc) -> str:
+    return "root" if queue.parent == "root" else f"parent {queue.parent}"
+
+
+def _show(queue: Qdisc) -> str:
+    return f"qdisc {queue.kind} {queue.handle} {_position(queue)} "
