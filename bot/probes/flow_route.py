@@ -12,6 +12,7 @@ from typing import Annotated
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import NONE, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
 from bot.probes._flow import ENTER_FLOW, HEX_ADDRESS, parse_hex_address
+from bot.probes._names import RESOLVE
 from bot.probes._text import parse_number, require_tools
 
 
@@ -87,16 +88,8 @@ class FlowRouteFacts(Facts):
 SCRIPT = (
     ENTER_FLOW
     + require_tools("ip")
+    + RESOLVE
     + r"""
-names() { # a name as programs there resolve it: with the files of a container, if its image has the tool
-  if [ "$flow_pid" -gt 0 ] && said=$(nsenter -t "$flow_pid" -n -m $limit getent ahosts "$1"); then :
-  elif command -v getent >/dev/null; then said=$(at $limit getent ahosts "$1")
-  elif command -v nslookup >/dev/null; then
-    said=$(at $limit nslookup "$1" | awk '/^Name:/ { on = 1 } on && /^Address/ { print $NF, "STREAM" }')
-  else echo "getent: not found" >&2; return 127
-  fi
-  echo "$said" | awk '/STREAM/ && !told[$1]++ && ++n < 9 { print "name " $1 }'
-}
 look() { # word, words for `ip route get`: its answer, then the card and the neighbour; sets $device and $source
   word=$1 device= next= source=; shift
   said=$(at ip -o route get "$@" 2>&1); status=$?
@@ -115,13 +108,15 @@ look() { # word, words for `ip route get`: its answer, then the card and the nei
   echo "link $(at ip -o link show dev "$device")"
   echo "neighbour $(at ip -o neigh show to "$next" dev "$device")"
 }
-found= limit=
+found=
 # Programs use the name of a host, where it resolves. Its address in the inventory may be another one.
-[ -z "$flow_name" ] || [ -n "$flow_known" ] || { limit='timeout 3'; found=$(names "$flow_name" 2>/dev/null); limit=; }
+if [ -n "$flow_name" ] && [ -z "$flow_known" ]; then
+  found=$(resolve "$flow_name" timeout 3) || [ $? = 127 ] || exit 125
+fi
 if [ -n "$found" ]; then echo "called $flow_name"
 else
   found="name $flow_to"
-  case $flow_to in *:*) ;; *[!0-9.]*) found=$(names "$flow_to") || exit; echo "called $flow_to" ;; esac
+  case $flow_to in *:*) ;; *[!0-9.]*) found=$(resolve "$flow_to") || exit; echo "called $flow_to" ;; esac
 fi
 [ -z "$flow_known" ] || echo "called $flow_name $flow_known"
 [ -n "$found" ] || { echo "asked $flow_to $flow_port $flow_protocol - - 0"; exit 0; }

@@ -1,0 +1,83 @@
+"""A container's files are read inside its root, whatever it puts in their place."""
+
+import os
+import stat
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from bot.probes._container_files import READ_INSIDE
+from tests.probes.container import install_busybox, needs_container, run_beside, write_files
+
+pytestmark = needs_container
+
+
+@pytest.fixture(params=["sh", "bash", "busybox"])
+def host(request: pytest.FixtureRequest, tmp_path: Path) -> dict[str, Any]:
+    if request.param != "busybox":
+        return {"shell": [f"/bin/{request.param}"]}
+    path = install_busybox(tmp_path / "bin")
+    return {"shell": [f"{path}/sh"], "path": path}
+
+
+def test_symlinks_work_inside_the_root_and_nothing_but_its_regular_files_is_read(
+    host: dict[str, Any], tmp_path: Path
+) -> None:
+    write_files(tmp_path, {"outside/file": "host", "run/file": "host"})
+    readable = {
+        "etc/plain": "inside",
+        "etc/relative": "-> ../run/file",
+        "etc/absolute": "-> /run/file",
+        "etc/above-the-root": "-> ../../run/file",
+        "etc/chain": "-> ./absolute",
+        "etc/parent-of-the-target": "-> deep/../../file",
+        "etc/a b*": "-> /var/run//file",
+    }
+    refused = {
+        "etc/host-file": f"-> {tmp_path}/outside/file",
+        "etc/climbs": "-> ../../outside/file",
+        "etc/through-a-directory": "-> host-directory/file",
+        "etc/through-a-parent": "-> up/outside/file",
+        "etc/through-proc": f"-> /proc/1/root{tmp_path}/outside/file",
+        "etc/kernel": "-> /proc/version",
+        "etc/loop": "-> loop",
+        "etc/to-fifo": "-> /fifo",
+        "etc/below-fifo": "-> /fifo/file",
+        "etc/to-device": "-> /zero",
+        "etc/directory": "-> /run",
+    }
+    others = {
+        "run/file": "inside",
+        "run/a/b/empty": "",
+        "var/run": "-> /run",
+        "etc/deep": "-> /run/a/b",
+        "etc/host-directory": f"-> {tmp_path}/outside",
+        "etc/up": "-> ../..",
+        "huge": "",
+    }
+    root = write_files(tmp_path / "root", readable | refused | others)
+    os.mkfifo(root / "fifo")
+    os.mknod(root / "zero", stat.S_IFCHR | 0o600, os.makedev(1, 5))
+    os.truncate(root / "huge", 2**36)
+    (root / "proc").mkdir()
+    expected = dict.fromkeys(readable, "inside") | dict.fromkeys(refused) | {"huge": "\0" * 10}
+    reads = [f"{READ_INSIDE}read_inside $container '/{name}' 10" for name in expected]
+    mounted, *done = run_beside(root, [f"nsenter -t $container -m mount -t proc proc {root}/proc", *reads], **host)
+    assert mounted.returncode == 0, mounted.stderr
+    assert {name: None if one.returncode else one.stdout for name, one in zip(expected, done, strict=True)} == expected
+
+
+@pytest.mark.parametrize(("swapped", "target"), [("etc", "outside"), ("etc/file", "outside/file")])
+def test_a_symlink_that_is_swapped_in_after_the_check_is_not_followed(
+    swapped: str, target: str, host: dict[str, Any], tmp_path: Path
+) -> None:
+    write_files(tmp_path, {"outside/file": "host"})
+    root = write_files(tmp_path / "root", {"etc/file": "inside"})
+    # The container wins the race: the swap happens right after the test for a symlink.
+    swap = f"mv {root}/{swapped} {root}/old; ln -s {tmp_path}/{target} {root}/{swapped}"
+    late = f'is_link() {{ [ -L "$1" ] && return; [ "$part" != {Path(swapped).name} ] || {{ {swap}; }}; false; }}\n'
+    script = late + READ_INSIDE.replace('[ -L "$entry" ]', 'is_link "$entry"') + "read_inside $container /etc/file 10"
+    (done,) = run_beside(root, [script], **host)
+    assert (root / swapped).is_symlink()
+    assert (done.returncode, done.stdout) == (1, "")
