@@ -5,6 +5,9 @@ The connection is in the shell variables that `bot.core.path.flow.ask_about` set
 
 import ipaddress
 
+from bot.core.path.question import is_address
+from bot.core.visit.probe import ParseError
+
 ENTER_FLOW = r"""
 [ -n "${flow_to:-}" ] || { echo unasked; exit 0; }
 at() { if [ "$flow_pid" -gt 0 ]; then nsenter -t "$flow_pid" -n "$@"; else "$@"; fi; }
@@ -27,7 +30,14 @@ HEX_ADDRESS = r"""
 """An awk function for /proc/net/ip_vs and ip_vs_conn."""
 
 
+def require_address(text: str) -> str:
+    """Return an address that a host reported. Raises ParseError for other text, which must not reach the next host."""
+    if not is_address(text):
+        raise ParseError(f"expected an address, got {text[:60]!r}")
+    return text
+
+
 def parse_hex_address(text: str) -> str:
-    """Parse an address of /proc/net/ip_vs or ip_vs_conn. Raises ValueError."""
+    """Parse an address of /proc/net/ip_vs or ip_vs_conn. Raises ValueError or ParseError."""
     plain = text.strip("[]")
-    return str(ipaddress.ip_address(plain if ":" in plain else bytes.fromhex(plain)))
+    return require_address(str(ipaddress.ip_address(plain if ":" in plain else bytes.fromhex(plain))))

@@ -162,7 +162,8 @@ to=$1 port=$2 protocol=$3 count=$4 together=$5 limit=$6
 now() { read -r up rest </proc/uptime; now=$(( ${up%.*} * 1000 + 10#${up#*.} * 10 )); }
 dial() {
   now; began=$now
-  said=$(timeout "$limit" bash -c "exec 3<>/dev/$protocol/$to/$port" 2>&1); status=$?; now
+  said=$(timeout "$limit" bash -c 'exec 3<>"/dev/$1/$2/$3"' bash "$protocol" "$to" "$port" 2>&1)
+  status=$?; now
   case $status$said in
     0*) word=connected; [ "$protocol" = tcp ] || word=sent ;;
     124*) word=silent ;; *refused*) word=refused ;; *nreachable*|*"No route"*) word=unreachable ;;

@@ -9,9 +9,10 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import Annotated
 
+from bot.core.path.question import is_address
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import NONE, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
-from bot.probes._flow import ENTER_FLOW, HEX_ADDRESS, parse_hex_address
+from bot.probes._flow import ENTER_FLOW, HEX_ADDRESS, parse_hex_address, require_address
 from bot.probes._names import RESOLVE
 from bot.probes._text import parse_number, require_tools
 
@@ -183,7 +184,7 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowRouteFacts:
             case "called":
                 called = [sanitize_text(one, 80) for one in rest.split()]
             case "name":
-                names.append(sanitize_text(rest, 60))
+                names.append(require_address(rest))
             case "server":
                 servers.append(_parse_server(rest.split()))
             case _:
@@ -195,7 +196,7 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowRouteFacts:
     to, port, protocol, source, card, forwards, *filters = asked
     answers = {word: _parse_answer(**route) for word, route in routes.items()}
     return FlowRouteFacts(
-        to=sanitize_text(to, 60),
+        to=require_address(to) if names else sanitize_text(to, 60),
         port=parse_number(port),
         protocol=sanitize_text(protocol, 10),
         source="" if source == "-" else sanitize_text(source, 60),
@@ -220,13 +221,13 @@ def _parse_answer(answer: str, link: str = "", neighbour: str = "") -> RouteAnsw
     words, near = said.split(), neighbour.split()
     after = dict(pairwise(words))
     local = words[:1] == ["local"]
-    next_hop = after.get("inet6") or after.get("via") or "".join(words[:1])
+    next_hop = after.get("inet6") or after.get("via") or next(filter(is_address, words), "")
     mtu = after.get("mtu") or dict(pairwise(link.split())).get("mtu", "")
     return RouteAnswer(
         outcome="local" if local else "sent",
-        next_hop="" if local else sanitize_text(next_hop, 60),
+        next_hop="" if local else require_address(next_hop),
         interface=sanitize_text(after.get("dev", ""), 40),
-        source=sanitize_text(after.get("src", ""), 60),
+        source=require_address(after["src"]) if "src" in after else "",
         mtu=parse_number(mtu) if mtu.isdecimal() else 0,
         neighbour=sanitize_text(near[-1], 20) if len(near) > 1 else "",
         mac=next((word for word in near if _MAC.fullmatch(word)), ""),

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
-from bot.probes._flow import ENTER_FLOW, HEX_ADDRESS, parse_hex_address
+from bot.probes._flow import ENTER_FLOW, HEX_ADDRESS, parse_hex_address, require_address
 from bot.probes._text import parse_number
 
 MOST_TRACKED = 200_000
@@ -187,13 +187,13 @@ def _parse_tracked(line: str, patience: int) -> TrackedFlow:
             state, left = _STATE.search(line.partition("src=")[0]), _LEFT.search(line)
             answered = "[UNREPLIED]" not in line
             return TrackedFlow(
-                source=source,
+                source=require_address(source),
                 source_port=int(source_port),
                 answered=answered,
                 state=state[1] if state else "",
-                server=server,
+                server=require_address(server),
                 server_port=int(port),
-                client=client,
+                client=require_address(client),
                 idle=max(0, patience - int(left[1])) if left and not answered else 0,
             )
     raise ParseError(f"expected a tracked flow, got {line[:60]!r}")

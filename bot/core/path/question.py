@@ -14,6 +14,7 @@ MAX_PORT = 65_535
 CAPTURE = "capture"
 """The word behind a question that has headers captured."""
 _NAME = re.compile(r"[A-Za-z0-9_](?:[A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?")
+_ZONE = re.compile(r"[A-Za-z0-9_.-]{1,15}")
 
 
 class Protocol(StrEnum):
@@ -106,9 +107,10 @@ def _split_port(end: str) -> tuple[str, int | None]:
 
 
 def is_address(text: str) -> bool:
-    """Whether a text is an IPv4 or IPv6 address."""
+    """Whether a text is an IPv4 or IPv6 address, with at most an interface name as its zone."""
     try:
         ipaddress.ip_address(text)
     except ValueError:
         return False
-    return True
+    _, percent, zone = text.partition("%")  # ipaddress accepts almost any text here
+    return not percent or _ZONE.fullmatch(zone) is not None
