@@ -1,13 +1,16 @@
 """A container's files are read inside its root, whatever it puts in their place."""
 
 import os
+import re
 import stat
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from bot.probes import keepalived
 from bot.probes._container_files import READ_INSIDE
+from bot.probes.ipvs.script import _READ_SETTINGS
 from tests.probes.container import install_busybox, needs_container, run_beside, write_files
 
 pytestmark = needs_container
@@ -81,3 +84,42 @@ def test_a_symlink_that_is_swapped_in_after_the_check_is_not_followed(
     (done,) = run_beside(root, [script], **host)
     assert (root / swapped).is_symlink()
     assert (done.returncode, done.stdout) == (1, "")
+
+
+VIRTUAL_SERVER = "virtual_server 10.0.0.1 80 {\n}\n"
+
+
+def test_the_configuration_of_keepalived_comes_from_its_container_only(host: dict[str, Any], tmp_path: Path) -> None:
+    write_files(tmp_path, {"outside/file.conf": "vrrp_instance HOST {\n}\n"})
+    includes = ["/linked.conf", "conf.d/*.conf", "../../../outside/file.conf", "/host-directory/*.conf"]
+    files = {
+        "etc/keepalived/keepalived.conf": "".join(f"include {path}\n" for path in includes),
+        "etc/keepalived/conf.d/own.conf": "vrrp_instance OWN {\n}\n",
+        "etc/keepalived/conf.d/host.conf": f"-> {tmp_path}/outside/file.conf",
+        "linked.conf": "-> /config/linked.conf",
+        "config/linked.conf": "vrrp_instance LINKED {\n}\n",
+        "host-directory": f"-> {tmp_path}/outside",
+    }
+    script = f'PLAN="keepalived $container" SAMPLE=1\n{keepalived.PROBE.script}'
+    (done,) = run_beside(write_files(tmp_path / "root", files), [script], program=["keepalived"], **host)
+    assert re.findall(r"vrrp_instance (\w+)", done.stdout) == ["LINKED", "OWN"]
+
+
+@pytest.mark.parametrize(
+    ("program", "file", "text", "line"),
+    [
+        (["keepalived"], "etc/keepalived/lb.conf", VIRTUAL_SERVER, "keepalived"),
+        (["kube-proxy", "--config=/etc/proxy"], "etc/proxy", "excludeCIDRs:\n- 10.9.0.0/16\n", "10.9.0.0/16"),
+    ],
+    ids=["keepalived", "kube-proxy"],
+)
+@pytest.mark.parametrize("inside", [True, False])
+def test_the_configuration_of_an_ipvs_owner_comes_from_its_container_only(
+    *, program: list[str], file: str, text: str, line: str, inside: bool, tmp_path: Path
+) -> None:
+    write_files(tmp_path, {"outside": text})
+    root = write_files(tmp_path / "root", {"real": text, file: "-> /real" if inside else f"-> {tmp_path}/outside"})
+    # Without nsenter the script does not run ipvsadm, which would load ip_vs into this machine's kernel.
+    script = f"nsenter() {{ :; }}; tables=$container SAMPLE=1\n{READ_INSIDE}{_READ_SETTINGS}"
+    (done,) = run_beside(root, [script], program=program)
+    assert bool(re.search(rf"^(owner|excluded) \d+ {line}$", done.stdout, re.MULTILINE)) is inside

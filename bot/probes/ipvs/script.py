@@ -6,6 +6,7 @@ has three sections: the namespaces, the rows of the tables, and lines of `KIND P
 """
 
 from bot.core.visit.probe import Gather
+from bot.probes._container_files import READ_INSIDE
 from bot.probes._text import BARRED, SHOW_NETNS, list_namespace_files, require_tools
 
 MAX_TESTED_SERVERS = 8
@@ -86,8 +87,9 @@ if [ "$SAMPLE" = 1 ]; then
   printf '%s\n' /proc/[0-9]*/comm | xargs grep -sxHE 'keepalived|ldirectord|kube-router|kube-proxy' | head -n 40 |
     while IFS=: read -r file name; do
       pid=${file#/proc/}; pid=${pid%/comm}
-      [ "$name" != keepalived ] || grep -sqE '^[[:blank:]]*virtual_server' /proc/"$pid"/root/etc/keepalived/*.conf ||
-        continue
+      [ "$name" != keepalived ] || for file in /proc/"$pid"/root/etc/keepalived/*.conf; do
+        read_inside "$pid" "${file#/proc/"$pid"/root}" 1000000; echo
+      done | grep -qE '^[[:blank:]]*virtual_server' || continue
       for table in $tables; do
         # processes of one namespace share its files, and everybody may compare them
         [ "/proc/$pid/net/dev" -ef "/proc/$table/net/dev" ] || continue
@@ -98,8 +100,8 @@ if [ "$SAMPLE" = 1 ]; then
         file=$(printf '%s\n' "$words" | sed -n 's/^--config=//p')
         {
           printf '%s\n' "$words" | sed -n 's/^--ipvs-exclude-cidrs=//p' | tr ',' '\n'
-          [ ! -f "/proc/$pid/root$file" ] ||
-            sed -n '/excludeCIDRs:/,/^ *[A-Za-z]*:.*/p; s/.*excludeCIDRs: *\[\(.*\)\].*/\1/p' "/proc/$pid/root$file" |
+          read_inside "$pid" "$file" 1000000 |
+            sed -n '/excludeCIDRs:/,/^ *[A-Za-z]*:.*/p; s/.*excludeCIDRs: *\[\(.*\)\].*/\1/p' |
             tr ',' '\n' | tr -d '" -'
         } | grep -xE '[0-9a-fA-F.:]+/[0-9]+' | head -n 64 | while read -r block; do echo "excluded $table $block"; done
       done
@@ -203,6 +205,7 @@ def write_script(connections: int = MAX_CONNECTIONS) -> str:
     return (
         require_tools("grep", "awk", "cat")
         + BARRED
+        + READ_INSIDE
         + SHOW_NETNS
         + list_namespace_files("ip_vs")
         + _TABLES

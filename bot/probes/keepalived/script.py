@@ -5,6 +5,7 @@ with a line `-- NAME`.
 """
 
 from bot.core.visit.probe import Gather
+from bot.probes._container_files import READ_INSIDE
 from bot.probes._text import STAT_LINES
 
 # Removes comments, passwords and all lines that may contain secrets before the text leaves the host. Also removes
@@ -34,7 +35,7 @@ function keepalived(   k, n, pids) {
 )
 
 SCRIPT = (
-    f"stat='{STAT_LINES}'"
+    f"{READ_INSIDE}stat='{STAT_LINES}'"
     r"""
 nl='
 '
@@ -89,19 +90,20 @@ while [ $# -ge 2 ]; do
   shift 2
 done
 [ "$SAMPLE" = 1 ] || exit 0
-emit() ( # pid, root, path, depth; in a shell of its own, so that the names are its own, too
-  [ "$4" -lt 4 ] && [ -f "$2$3" ] || return 0
+emit() ( # pid, pid whose files count (0: the host), path, depth; a subshell, because it recurses
+  [ "$4" -lt 4 ] && text=$(read_inside "$2" "$3" 200000) || return 0
   echo "-- file $1 $3"
-  text=$(head -c 200000 "$2$3" | awk '"""
+  text=$(printf '%s\n' "$text" | awk '"""
     + _FILTER
     + r"""')
   printf '%s\n' "$text"
   set +f
+  root=/proc/$2/root; [ "$2" != 0 ] || root=
   printf '%s\n' "$text" | while read -r word path rest; do
     case $word in include*) ;; *) continue ;; esac
     path=${path#\"}; path=${path%\"}
     case $path in /*) ;; *) path=${3%/*}/$path ;; esac
-    for file in "$2"$path; do emit "$1" "$2" "${file#"$2"}" $(( $4 + 1 )); done
+    for file in "$root"$path; do emit "$1" "$2" "${file#"$root"}" $(( $4 + 1 )); done
   done
 )
 for pid in $pids; do
@@ -115,12 +117,12 @@ for pid in $pids; do
     esac
   done
   case $file in /*) ;; *) file=$(readlink "/proc/$pid/cwd")/$file ;; esac
-  # without a way into the process, its files are the host's, unless it is in a container
-  root=/proc/$pid/root
-  [ -d "$root/" ] || grep -qE '[0-9a-f]{64}' "/proc/$pid/cgroup" || root=
-  emit "$pid" "$root" "$file" 0
+  # If the root of the process is not accessible, use the host's files, unless it is in a container or has exited.
+  view=$pid
+  [ -d "/proc/$pid/root/" ] || grep -qE '[0-9a-f]{64}' "/proc/$pid/cgroup" || ! grep -q . "/proc/$pid/cmdline" || view=0
+  emit "$pid" "$view" "$file" 0
 done
-[ -n "$pids" ] || emit 0 "" $own 0
+[ -n "$pids" ] || emit 0 0 $own 0
 :
 """
 )
