@@ -2,14 +2,14 @@
 
 Only lines about known network problems are read. The host filters them, and returns each distinct line once with its
 count. The kernel limits how much it logs, so counts are lower bounds. A missing message proves nothing, because some
-drivers log none.
+drivers log none. In a container that may not read the log, the checks that need it do not apply.
 """
 
 import re
 from collections.abc import Mapping, Sequence
 
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import Cost, Facts, JoinedFacts, ParseError, Probe, Reading
+from bot.core.visit.probe import Cost, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
 from bot.probes._text import remember, require_tools
 
 MOST = 400
@@ -143,6 +143,11 @@ complaints='
 # one system call for the whole log, where this dmesg knows it, instead of one for each line
 dmesg -S 2>/dev/null | awk -v source=dmesg -v some=yes "$complaints" && exit
 { dmesg || echo "!"; } | awk -v source=dmesg "$complaints" && exit
+# A container that is denied the log has none of its own. Only the initial network namespace has netdev_max_backlog.
+if [ -e /run/systemd/container ] ||
+  { [ -e /proc/sys/net/core/somaxconn ] && [ ! -e /proc/sys/net/core/netdev_max_backlog ]; }; then
+  echo container; exit
+fi
 command -v journalctl >/dev/null || exit 1
 # a journal without a line of the kernel does not keep its log, or keeps it from this login
 { journalctl -k -b -q --no-pager -o short-monotonic || echo "!"; } |
@@ -168,6 +173,8 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> KernelLogFacts:
     reading = readings[-1]
     head, _, body = reading.text.partition("\n")
     source, _, oldest = head.partition(" ")
+    if source == "container":
+        raise NotApplicable("the kernel log belongs to the machine that runs this container")
     if source not in ("dmesg", "journal"):
         raise ParseError(f"expected dmesg or journal and its first line, got {head[:60]!r}")
     began = _TIME.search(oldest[:200])
