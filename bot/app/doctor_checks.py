@@ -301,10 +301,9 @@ async def _check_alerts(place: Installation) -> AsyncIterator[DoctorFinding]:
     routes = FileAlerts(settings.own_files)
     routing = routes.routing()
     if not routes.there:
-        state: DoctorState = "fault" if settings.alerts_token else "skipped"
+        # The shipped settings have a token, so a token does not show that anybody wants alerts.
         remedy = "write alerts.yaml to receive alerts; see `netdiag manual alerts`"
-        remedy += ". Otherwise take alerts.token out of the settings" if settings.alerts_token else ""
-        yield DoctorFinding("alerts", state, "no alerts.yaml in the inventory directory", remedy)
+        yield DoctorFinding("alerts", "skipped", "no alerts.yaml in the inventory directory", remedy)
         return
     if settings.alerts_token is None and settings.http_listen is not None and "alerts_token" not in settings.unread:
         yield DoctorFinding(

@@ -103,7 +103,6 @@ def test_alerts_are_looked_at_only_where_they_are_wanted(netdiag: Netdiag, tmp_p
         ),
         ({"HTTP_LISTEN": "9180"}, ALERTS, '"9180" is not an address; write 127.0.0.1:9180'),
         ({"HTTP_LISTEN": "127.0.0.1:9180"}, ALERTS, "alerts_token is not set: every alert is refused"),
-        ({"ALERTS_TOKEN": "s3cret-of-alertmanager"}, "", "✖ alerts no alerts.yaml in the inventory directory"),
         ({}, ALERTS.replace("[clock]", "[clocks]"), 'route clocks: no playbook "clocks"; did you mean "clock"?'),
         (
             {},
@@ -126,6 +125,17 @@ def test_what_is_wrong_with_alerts_is_told_with_its_remedy(  # noqa: PLR0917 - f
     status, words = run_doctor(netdiag)
     assert said in words
     assert status == 1
+
+
+def test_a_token_without_alerts_yaml_is_no_fault(
+    netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
+    monkeypatch.setenv("NETDIAG_ALERTS_TOKEN", "s3cret-of-alertmanager")
+    monkeypatch.setenv("NETDIAG_HTTP_LISTEN", "127.0.0.1:9180")
+    status, words = run_doctor(netdiag)
+    assert "- alerts no alerts.yaml" in words
+    assert status == 0
 
 
 def test_alerts_that_are_well_configured_are_fine(

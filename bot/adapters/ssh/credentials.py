@@ -205,8 +205,10 @@ def _explain_unusable_key(plan: LoginPlan, file: str, identity: _Identity) -> Ho
         remedy = f"start the bot (systemctl start {unit}): systemd puts its key there while it runs"
     elif isinstance(error, FileNotFoundError):
         remedy = f"create the key (ssh-keygen -t ed25519 -f {file}) and authorize it on the host, or set key: FILE"
+    elif isinstance(error, PermissionError) and file.startswith(_OF_UNITS):
+        remedy = "only the bot may use its key: run this command with sudo, or use Slack"
     elif isinstance(error, PermissionError):
-        remedy = f"make it readable for netdiag's user: chown it to that user and chmod 600 {file}"
+        remedy = "run this command as the user who runs the bot. If that is you, you need read access to the key"
     else:
         remedy = "use a key without a passphrase that only netdiag's user can read"
     return _make_auth_failure(plan.host, f"key {file} cannot be used: {why}", remedy)
