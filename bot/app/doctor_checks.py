@@ -218,9 +218,7 @@ async def _check_hosts(place: Installation) -> AsyncIterator[DoctorFinding]:
         if isinstance(result, HostFailure):
             yield DoctorFinding(name, "unknown", f"{result.cause}: {result.reason}", result.remedy)
         elif not result.root:
-            yield DoctorFinding(
-                name, "fault", f"no root: {result.root_reason}", f"allow `sudo -n` for netdiag's user on {name}"
-            )
+            yield DoctorFinding(name, "fault", f"no root: {result.root_reason}", result.root_remedy)
         elif abs(result.clock_skew) > SKEW_ALLOWED:
             remedy = "synchronise its clock (chrony, systemd-timesyncd); until then the host may refuse changes"
             yield DoctorFinding(name, "fault", f"clock is off by {result.clock_skew:+.1f} s", remedy)

@@ -5,8 +5,8 @@ import asyncio
 import asyncssh
 
 from bot.adapters.ssh.dialogue import NO_SUDO, ShellDialogue
+from bot.adapters.ssh.sudo import SudoRefusal, explain_complaint
 from bot.core.hosts.host import FailureCause, Host, HostFailure
-from bot.core.text import sanitize_text
 
 ROOT = "root"
 _WINDOW = 1_048_576
@@ -49,11 +49,17 @@ class ShellChannel:
     """An open shell on a connection. `root_reason` says why it does not run as root, in the host's own words."""
 
     def __init__(
-        self, dialogue: ShellDialogue, pipe: asyncssh.SSHClientChannel[bytes], uid: int, root_reason: str
+        self,
+        dialogue: ShellDialogue,
+        pipe: asyncssh.SSHClientChannel[bytes],
+        uid: int,
+        root_reason: str,
+        sudo_options: tuple[str, ...] = (),
     ) -> None:
         self.dialogue = dialogue
         self.root = uid == 0
         self.root_reason = "" if self.root else root_reason
+        self.sudo_options = sudo_options
         self._pipe = pipe
 
     @property
@@ -75,24 +81,29 @@ async def open_channel(connection: asyncssh.SSHClientConnection, host: Host) -> 
 
     Raises the error of asyncssh when the connection itself fails.
     """
-    reason = NO_SUDO
+    refusal = SudoRefusal(NO_SUDO)
     if host.user != ROOT and host.sudo:
-        opened = await _start_shell(connection, "sudo -n sh", "sudo did not run sh as root")
-        if isinstance(opened, ShellChannel):
-            return opened
-        reason = opened or "sudo -n sh ended without a message"
-    opened = await _start_shell(connection, "sh", reason)
-    if isinstance(opened, ShellChannel):
-        return opened
+        dialogue, pipe, uid = await _start_shell(connection, "sudo -n sh")
+        if uid is not None and not dialogue.confinement:
+            return ShellChannel(dialogue, pipe, uid, "sudo did not run sh as root")
+        pipe.abort()
+        refusal = dialogue.confinement or explain_complaint(dialogue.complaint)
+    dialogue, pipe, uid = await _start_shell(connection, "sh")
+    if uid is not None:
+        return ShellChannel(dialogue, pipe, uid, refusal.reason, refusal.options)
+    pipe.abort()
+    said = f": {dialogue.complaint}" if dialogue.complaint else ""
     return HostFailure(
         cause=FailureCause.PROTOCOL,
-        reason=f"{host.name}: no shell starts for user {host.user}{f': {sanitize_text(opened)}' if opened else ''}",
+        reason=f"{host.name}: no shell starts for user {host.user}{said}",
         remedy=f"check ForceCommand and the login shell of {host.user} on the host: `ssh {host.user}@… sh` must run sh",
     )
 
 
-async def _start_shell(connection: asyncssh.SSHClientConnection, command: str, reason: str) -> ShellChannel | str:
-    """The shell that `command` starts, or its error message."""
+async def _start_shell(
+    connection: asyncssh.SSHClientConnection, command: str
+) -> tuple[ShellDialogue, asyncssh.SSHClientChannel[bytes], int | None]:
+    """The shell that `command` starts, its channel, and its user id (None: the shell does not answer)."""
     dialogue = ShellDialogue()
     pipe, _ = await connection.create_session(
         lambda: _Session(dialogue), command, encoding=None, request_pty=False, window=_WINDOW, send_env=None, env=None
@@ -105,9 +116,6 @@ async def _start_shell(connection: asyncssh.SSHClientConnection, command: str, r
     except BaseException:
         pipe.abort()
         raise
-    if uid is not None:
-        return ShellChannel(dialogue, pipe, uid, reason)
-    pipe.abort()
-    if connection.is_closed():
+    if uid is None and connection.is_closed():
         raise asyncssh.ConnectionLost("Connection lost")
-    return dialogue.complaint
+    return dialogue, pipe, uid

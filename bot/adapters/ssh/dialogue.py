@@ -8,6 +8,7 @@ from math import inf
 from time import monotonic
 
 from bot.adapters.ssh.frame import OutputFrame, wrap_program, wrap_text
+from bot.adapters.ssh.sudo import CONFINEMENT, SudoRefusal, explain_confinement
 from bot.core.text import sanitize_text
 from bot.core.visit.program import KEPT
 
@@ -18,7 +19,7 @@ _STDERR_MOST = 1_048_576
 
 # `cd /` keeps no file system busy. System tools are often only on root's PATH.
 _SETTLE = b"cd /; PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin; export PATH\n"
-_HELLO = 'id -u; echo "${BASH_VERSION:+$(command -v head)}"'
+_HELLO = 'id -u; echo "${BASH_VERSION:+$(command -v head)}"\n' + CONFINEMENT
 _BULK = 2048
 """Programs of this many bytes or more are read by head(1) if the shell reads byte by byte."""
 _NOISE = 65_536
@@ -45,6 +46,8 @@ class ShellDialogue:
         """Whether a program was sent to the shell. From then on it may have run."""
         self.hung = False
         """Whether a program was given up because it fell silent."""
+        self.confinement: SudoRefusal | None = None
+        """How sudo confines this shell, once it has answered `hello`."""
         self.next_check = 0.0
         """When somebody will call `check`. Until then, what is due later needs no timer."""
         self._heard = 0.0
@@ -100,7 +103,8 @@ class ShellDialogue:
     async def hello(self, write: Callable[[bytes], None]) -> int | None:
         """The user id that the new shell runs as, or None if no working shell answers."""
         frame = await self.ask(lambda data: write(_SETTLE + data), _HELLO, max_bytes=4096, noise=_NOISE)
-        word, _, head = frame.stdout.partition(b"\n")
+        word, head, *_ = lines = [*frame.stdout.split(b"\n"), b""]
+        self.confinement = explain_confinement(lines)
         self._reads_bytes = bool(head.strip())
         return int(word) if frame.status == 0 and word.isdigit() else None
 

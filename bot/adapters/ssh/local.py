@@ -2,12 +2,14 @@
 
 import asyncio
 import os
+import pwd
 import signal
 from contextlib import suppress
 from typing import cast
 
 from bot.adapters.ssh.dialogue import NO_SUDO, ShellDialogue
 from bot.adapters.ssh.frame import Doubt, OutputFrame, check_program
+from bot.adapters.ssh.sudo import SudoRefusal, explain_complaint
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.engine.ports.hosts import ProgramOutput
 
@@ -98,7 +100,7 @@ class LocalShell:
         until = asyncio.get_running_loop().time() + deadline
         try:
             async with asyncio.timeout_at(until):
-                process, uid, reason = await _open_shell(host)
+                process, uid, refusal = await _open_shell(host)
         except TimeoutError:
             return _make_failure(FailureCause.TIMEOUT, f"{host.name}: no shell started on this machine in time")
         except OSError as error:
@@ -123,44 +125,49 @@ class LocalShell:
             else:
                 process.kill()
         await process.gone()
-        return _make_output(process.dialogue, frame, uid=uid, reason=reason, timed_out=timed_out)
+        return _make_output(process.dialogue, frame, uid=uid, refusal=refusal, timed_out=timed_out)
 
     async def close(self) -> None:
         """Do nothing: no shell stays open."""
 
 
 def _make_output(
-    dialogue: ShellDialogue, frame: OutputFrame | None, *, uid: int, reason: str, timed_out: bool
+    dialogue: ShellDialogue, frame: OutputFrame | None, *, uid: int, refusal: SudoRefusal, timed_out: bool
 ) -> ProgramOutput:
     return ProgramOutput(
         stdout=frame.cut() if frame is not None else dialogue.cut,
         status=frame.status if frame is not None else None,
         root=uid == 0,
-        root_reason="" if uid == 0 else reason,
+        root_reason="" if uid == 0 else refusal.reason,
         host_key=HOST_KEY,
         truncated=frame is not None and frame.doubt is Doubt.OVERFLOW,
         timed_out=timed_out,
         hung=dialogue.hung,
+        sudo_options=refusal.options,
+        user=pwd.getpwuid(uid).pw_name if refusal.options else "",
     )
 
 
-async def _open_shell(host: Host) -> tuple[_LocalProcess, int | None, str]:
+async def _open_shell(host: Host) -> tuple[_LocalProcess, int | None, SudoRefusal]:
     """A shell, the user id it runs as (None: the shell does not answer), and why it does not run as root."""
-    reason = NO_SUDO
+    refusal = SudoRefusal(NO_SUDO)
     if os.geteuid() != 0 and host.sudo:
         try:
             process, uid = await _start_shell("sudo", "-n", "sh")
         except FileNotFoundError:
-            reason = "sudo is not installed on this machine"
+            refusal = SudoRefusal("sudo is not installed on this machine")
         else:
-            if uid is not None:
-                return process, uid, "sudo did not run sh as root"
+            confinement = process.dialogue.confinement
+            if uid is not None and not confinement:
+                return process, uid, SudoRefusal("sudo did not run sh as root")
+            if confinement:
+                process.end()
             complaint = await process.heard_out()
             await process.gone()  # asyncio warns at the terminal if a process is closed while it ends by itself
             process.kill()
-            reason = complaint or "sudo -n sh ended without a message"
+            refusal = confinement or explain_complaint(complaint)
     process, uid = await _start_shell("sh")
-    return process, uid, reason
+    return process, uid, refusal
 
 
 async def _start_shell(*argv: str) -> tuple[_LocalProcess, int | None]:

@@ -27,7 +27,8 @@ KEEPALIVE = 5
 """Seconds without data until a keepalive request is sent; after two without an answer the connection is closed."""
 
 IDLE_KEEPALIVE = 60
-"""The same while no program runs: thousands of connections wait for the next sweep."""
+"""The same while no program is running. Thousands of connections wait for the next sweep, and after authentication sshd
+answers nothing until PAM has opened the session."""
 
 _CONNECT_WITHIN = 10.0
 """Seconds until an SSH server has to answer with its version. Without that the host counts as dead."""
@@ -277,7 +278,7 @@ def _build_options(host: Host, trust: TrustedKeys, pairs: list[ClientKey], witne
         "compression_algs": None,
         "connect_timeout": None,
         "login_timeout": 0,
-        "keepalive_interval": KEEPALIVE,
+        "keepalive_interval": IDLE_KEEPALIVE,
         "keepalive_count_max": 2,
         "utf8_decode_errors": "backslashreplace",
         "encoding": None,

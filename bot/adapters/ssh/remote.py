@@ -6,6 +6,7 @@ sent, but that its result is unknown. It is never sent again.
 
 import asyncio
 import secrets
+import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from weakref import WeakValueDictionary
@@ -22,7 +23,7 @@ from bot.adapters.ssh.login_failure import explain_login_error
 from bot.adapters.ssh.plan import LoginPlan, LoginPlanner
 from bot.adapters.ssh.trust import KnownHosts, TrustedKeys, format_known_hosts_name
 from bot.core.hosts.host import FIND_HUNG, FailureCause, Host, HostFailure, Inventory, Transport
-from bot.engine.ports.hosts import ProgramOutput
+from bot.engine.ports.hosts import SLOW_LOGIN, ProgramOutput
 from bot.engine.slots import Slots
 
 LOGINS = 64
@@ -40,8 +41,8 @@ SPOILT_CHANNELS = 7
 _UNWATCHED = 2.0
 """Most seconds for which no timer watches a connection, from the start of a program. Short ones end earlier."""
 
-_SHELL_WITHIN = 30.0
-"""Seconds until a shell has to start on an open connection. sudo may ask LDAP or DNS first."""
+_SHELL_WITHIN = SLOW_LOGIN
+"""Seconds until a shell has to start on an open connection. Both sshd and sudo may wait for PAM, LDAP or DNS first."""
 _JITTER = 0.05
 _CLOSE_WITHIN = 2.0
 
@@ -65,6 +66,8 @@ class _HostLink:
     closely_watched: bool = False
     """Whether asyncssh asks the host every few seconds whether it is still there."""
     fingerprint: str = ""
+    login_seconds: float = 0.0
+    """How long the last login took, up to a working shell."""
     user: str = ""
     """Who is logged in: the configuration of ssh may name another user than the inventory's default."""
 
@@ -179,6 +182,7 @@ class RemoteShell:
     ) -> ProgramOutput | HostFailure:
         trips = 0
         if not link.ready:
+            began = time.monotonic()
             try:
                 async with asyncio.timeout_at(until):
                     opened = await self._open_shell(link)
@@ -188,6 +192,8 @@ class RemoteShell:
             if isinstance(opened, HostFailure):
                 return opened
             trips = opened
+            if trips > _TRIPS_CHANNEL:
+                link.login_seconds = time.monotonic() - began
         self._suspend_watch(link)
         return await _run_program(link, program, until=until, max_bytes=max_bytes, silence=silence, trips=trips + 1)
 
@@ -322,6 +328,7 @@ class RemoteShell:
                     reason = f"{name}: no connection to its jump host {jump.name}: {connection.reason}"
                     return connection.model_copy(update={"reason": reason})
                 link.use(connection)
+                connection.set_keepalive(KEEPALIVE)  # no program runs here that would notice a dead jump host
                 return connection
             return link.connection
 
@@ -356,6 +363,8 @@ async def _run_program(
         hung=channel.dialogue.hung,
         trips=trips,
         user=link.user,
+        sudo_options=channel.sudo_options,
+        login_seconds=link.login_seconds,
     )
 
 

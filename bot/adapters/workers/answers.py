@@ -52,7 +52,8 @@ def read_answer(
             else Unknown(**found)
         )
     taken = datetime.fromisoformat(told["taken"])
-    seen = Snapshot(host.name, taken, told["seconds"], told["host_key"], outcomes, not_root=told["not_root"])
+    login = {"not_root": told["not_root"], "login_seconds": told.get("login_seconds", 0.0)}
+    seen = Snapshot(host.name, taken, told["seconds"], told["host_key"], outcomes, **login)
     return add_inventory(seen, host, inventory.expect, inventory.expect_at), report
 
 
@@ -63,6 +64,7 @@ def _describe_visit(seen: Snapshot) -> tuple[Mapping[str, Any], Sequence[str]]:
         "seconds": seen.seconds,
         "host_key": seen.host_key,
         "not_root": seen.not_root,
+        "login_seconds": seen.login_seconds,
         "outcomes": {name: len(found) if isinstance(found, tuple) else found for name, found in seen.outcomes.items()},
     }
     facts = [one.model_dump_json() for found in seen.outcomes.values() if isinstance(found, tuple) for one in found]

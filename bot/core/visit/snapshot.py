@@ -31,6 +31,8 @@ class Snapshot:
     expect_at: Mapping[str, str] = field(default_factory=dict)
     labels: Mapping[str, str] = field(default_factory=dict)
     groups: tuple[str, ...] = ()
+    login_seconds: float = 0.0
+    """How long a new login to this host takes."""
 
     def facts(self, probe: str) -> Facts | Unknown:
         """The newest facts of a probe, or why there are none."""

@@ -39,7 +39,7 @@ from bot.core.errors import ConfigError, RequestError
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.timestamps import parse_timestamp
 from bot.engine.change.context import ChangeContext
-from bot.engine.ports.hosts import ProgramOutput
+from bot.engine.ports.hosts import SLOW_LOGIN, ProgramOutput
 from bot.engine.ports.store import JournalDown
 
 MAX_CONFIRM_ATTEMPTS = 4
@@ -144,9 +144,9 @@ async def _check_host_identity(bench: ChangeContext, host: Host, change: Change)
     Returns None if it is; the reason if it cannot be used now (tried again later); or the outcome if it never can be.
     """
     nonce = bench.clock.token()
-    output = await bench.shell.run(
-        host, f"printf 'netdiag-hello %s\\n' {nonce}\n", deadline=HELLO_DEADLINE, max_bytes=4096
-    )
+    hello = f"printf 'netdiag-hello %s\\n' {nonce}\n"
+    deadline = SLOW_LOGIN + HELLO_DEADLINE
+    output = await bench.shell.run(host, hello, deadline=deadline, max_bytes=4096, silence=HELLO_DEADLINE)
     if isinstance(output, HostFailure):
         return f"{host.name} cannot be reached: {output.reason}"
     if output.status != 0 or f"netdiag-hello {nonce}".encode() not in output.stdout:

@@ -189,7 +189,8 @@ def _build_draft(bench: ChangeContext, wish: ProposalRequest, plan: Plan, policy
         requester=requester_name(policy, wish.actor),
         created="",
         expires="",
-        confirm_within=bench.confirm_within,
+        # Only a new login disarms the rollback, so a slow one gets twice its time, in steps of 10 s.
+        confirm_within=bench.confirm_within + 10 * int(wish.seen.login_seconds // 5),
         then=then,
         because=wish.finding.harm,
         say=wish.offer.say,

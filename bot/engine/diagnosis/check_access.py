@@ -10,8 +10,9 @@ from pydantic import BaseModel, ConfigDict
 
 from bot.core.hosts.host import FailureCause, Host, HostFailure, Transport
 from bot.core.text import sanitize_text
+from bot.engine.diagnosis.observe import advise_root
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.hosts import ProgramOutput, Shell
+from bot.engine.ports.hosts import SLOW_LOGIN, ProgramOutput, Shell
 
 REQUIRED_TOOLS = ("awk", "find", "flock", "ip", "nsenter", "readlink", "setsid", "ss", "stat", "sysctl", "timeout")
 """Tools that netdiag needs on every host. Without one, something stays unknown or cannot be changed."""
@@ -54,6 +55,8 @@ class HostAccess(BaseModel):
     """Seconds with a new connection: login, shell and program."""
     warm: float
     """Seconds on the open connection: one round trip."""
+    root_remedy: str = ""
+    """If programs do not run as root, how to allow it."""
 
 
 AccessResult = HostAccess | HostFailure
@@ -112,7 +115,9 @@ async def _run_test_program(
 ) -> _TimedOutput | HostFailure:
     loop = asyncio.get_running_loop()
     sent, begun = clock.now(), loop.time()
-    output = await shell.run(host, _PROGRAM, deadline=DEADLINE, max_bytes=_MAX_BYTES, fresh=fresh)
+    output = await shell.run(
+        host, _PROGRAM, deadline=SLOW_LOGIN + DEADLINE, max_bytes=_MAX_BYTES, fresh=fresh, silence=DEADLINE
+    )
     if isinstance(output, HostFailure):
         return output
     if output.status != 0:
@@ -135,6 +140,7 @@ def _build_access(host: Host, cold: _TimedOutput, warm: _TimedOutput) -> AccessR
         auth=_describe_login(host),
         root=warm.output.root,
         root_reason=warm.output.root_reason,
+        root_remedy="" if warm.output.root else advise_root(host, warm.output),
         tools=tools,
         missing_tools=tuple(tool for tool in REQUIRED_TOOLS if tool not in tools),
         clock_skew=round(theirs - middle, 3),

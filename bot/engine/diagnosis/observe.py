@@ -17,7 +17,7 @@ from bot.core.visit.output import parse_output
 from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.ports.clock import Clock
-from bot.engine.ports.hosts import ProgramOutput, Shell
+from bot.engine.ports.hosts import SLOW_LOGIN, ProgramOutput, Shell
 from bot.engine.right_of_way import ComputingTurn
 from bot.engine.slots import Slots
 
@@ -88,9 +88,10 @@ class Observer:
             reason, remedy = f"{host.name} let netdiag in, but then {silent}", f"see what hangs there: {FIND_HUNG}"
             return HostFailure(cause=FailureCause.TIMEOUT, reason=reason, remedy=remedy)
         seconds = (over - begun).total_seconds()
-        who = host.model_copy(update={"user": output.user or host.user})
-        not_root = "" if output.root else explain_missing_root(who, output.root_reason)
-        seen = Snapshot(host.name, begun, seconds, output.host_key, outcomes, not_root=not_root)
+        not_root = "" if output.root else explain_missing_root(host, output.root_reason, advise_root(host, output))
+        seen = Snapshot(
+            host.name, begun, seconds, output.host_key, outcomes, not_root=not_root, login_seconds=output.login_seconds
+        )
         return add_inventory(seen, host, self.expect, self.expect_at)
 
     async def glance(self, host: Host, names: Sequence[str]) -> VisitResult:
@@ -104,6 +105,7 @@ class Observer:
         probes, nonce = visit.with_dependencies(names, self.probes), self.clock.token()
         program = visit.compose_program(probes, nonce=nonce, window=self.window)
         deadline, max_bytes = visit.program_limits(probes, self.window)
+        deadline += SLOW_LOGIN
         begun = self.clock.now()
         silence = visit.longest_silence(probes, self.window)
         output = await self.shell.run(host, program, deadline=deadline, max_bytes=max_bytes, silence=silence)
@@ -124,14 +126,28 @@ def add_inventory(seen: Snapshot, host: Host, expect: Mapping[str, Any], expect_
     )
 
 
-def explain_missing_root(host: Host, reason: str) -> str:
+def explain_missing_root(host: Host, reason: str, remedy: str = "") -> str:
     """Say why a host was read without root, and how to allow it."""
     why = reason or "not root"
     if host.transport is Transport.REPLAY or not host.sudo:
         return why  # a recording stays as it is, and without `sudo` the reason names the setting
+    return f"{why}. To see everything, {remedy or _advise_sudo_rule(host, host.user)}"
+
+
+def advise_root(host: Host, output: ProgramOutput) -> str:
+    """What an administrator has to change so that programs run as root on this host."""
+    user = output.user or host.user
+    if not output.sudo_options:
+        return _advise_sudo_rule(host, user)
+    # The last matching Defaults line wins, so the file has to sort after the one that sets the option.
+    exempt = ", ".join(f"!{option}" for option in output.sudo_options)
+    return f"add this line to /etc/sudoers.d/zz-netdiag there: Defaults:{user} {exempt}"
+
+
+def _advise_sudo_rule(host: Host, user: str) -> str:
     if host.transport is Transport.LOCAL:
-        return f"{why}. To see everything, run netdiag as root or allow it `sudo -n sh`"
-    return f"{why}. To see everything, put this line into /etc/sudoers.d/netdiag there: {host.user} {SUDO_RULE}"
+        return "run netdiag as root or allow it `sudo -n sh`"
+    return f"put this line into /etc/sudoers.d/netdiag there: {user} {SUDO_RULE}"
 
 
 def diagnose_host(

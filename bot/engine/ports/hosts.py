@@ -5,6 +5,9 @@ from typing import Protocol
 
 from bot.core.hosts.host import Host, HostFailure
 
+SLOW_LOGIN = 60.0
+"""Seconds that a deadline allows for a login. pam_systemd, for example, waits 25 s for a logind that hangs."""
+
 
 @dataclass(frozen=True, slots=True)
 class ProgramOutput:
@@ -13,7 +16,7 @@ class ProgramOutput:
     `status` is the program's exit status, or None if the end mark never came (connection lost, deadline, byte limit).
     None means unknown, never success. `root` says whether the program ran as uid 0; if not, `root_reason` says why (the
     message from sudo, neutralised). `host_key` is the SHA256 fingerprint of the connection. `trips` counts the round
-    trips of this call (1 on an open connection). `user` is who logged in, if that was over SSH. `hung` says that the
+    trips of this call (1 on an open connection). `user` is who logged in, if it is known. `hung` says that the
     program was given up because it fell silent.
     """
 
@@ -27,6 +30,10 @@ class ProgramOutput:
     trips: int = 1
     hung: bool = False
     user: str = ""
+    sudo_options: tuple[str, ...] = ()
+    """The sudoers options that kept the program from running as root."""
+    login_seconds: float = 0.0
+    """How long the login of this connection took, even if an earlier program caused it."""
 
     @property
     def lost_at_once(self) -> bool:

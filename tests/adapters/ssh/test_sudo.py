@@ -30,12 +30,15 @@ for file in passwd shadow group sudoers pam.d/sudo; do mount --bind "$0/etc/$fil
 exec "$@"
 """
 PAM = "auth required pam_deny.so\naccount required pam_permit.so\nsession required pam_permit.so\n"
-USERS = {"nd-free": 4242, "nd-asked": 4243, "nd-stranger": 4244}
+USERS = {"nd-free": 4242, "nd-asked": 4243, "nd-stranger": 4244, "nd-tty": 4245, "nd-noexec": 4246}
 SUDOERS = """\
 Defaults env_reset, {pty}use_pty
 root ALL=(ALL) ALL
 nd-free ALL=(ALL) NOPASSWD: ALL
 nd-asked ALL=(ALL) ALL
+nd-tty, nd-noexec ALL=(ALL) NOPASSWD: ALL
+Defaults:nd-tty requiretty
+Defaults:nd-noexec noexec
 """
 
 
@@ -78,7 +81,7 @@ def prepare(directory: Path, pty: str = "!") -> tuple[str, ...]:
 
 @pytest.fixture
 def scratch(tmp_path: Path) -> Iterator[Callable[..., Sshd]]:
-    """Start a server with three users: one may use sudo, one needs a password for it, and one is not in sudoers."""
+    """Start a server with the users of `SUDOERS`, and one who is not in sudoers."""
     if _unfit():
         pytest.skip(_unfit())
     with world(tmp_path / "world") as server:
@@ -109,6 +112,14 @@ async def test_where_sudo_refuses_the_program_runs_unprivileged_and_says_why(
     assert (result.stdout, result.root) == (f"{USERS[user]}\n".encode(), False)
     assert result.root_reason.startswith("sudo: ")
     assert REFUSALS[user] in result.root_reason
+
+
+@pytest.mark.parametrize(("user", "option"), [("nd-tty", "requiretty"), ("nd-noexec", "noexec")])
+async def test_the_sudoers_option_that_prevents_root_is_named(
+    user: str, option: str, scratch: Callable[[], Sshd], shells: Shells
+) -> None:
+    result = await ran(shells, scratch(), user)
+    assert (result.root, result.sudo_options) == (False, (option,))
 
 
 async def test_without_sudo_in_the_inventory_it_is_not_tried(scratch: Callable[[], Sshd], shells: Shells) -> None:
@@ -196,6 +207,7 @@ LOCALLY = [
     ("nd-free", "sudo", "0\n", ""),
     ("nd-free", "plain", "4242\n", "not root: set sudo: true for this host"),
     ("nd-asked", "sudo", "4243\n", "sudo: a password is required"),
+    ("nd-noexec", "sudo", "4246\n", "sudoers sets noexec, so the root shell cannot run programs"),
 ]
 
 

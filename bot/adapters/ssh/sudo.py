@@ -1,0 +1,44 @@
+"""Recognises the sudoers options under which `sudo -n sh` gives netdiag no usable root shell."""
+
+import re
+from collections.abc import Collection
+from dataclasses import dataclass
+
+CONFINEMENT = r"""{
+while read -r key pid; do [ "$key" != TracerPid: ] || break; done </proc/self/status
+read -r tracer <"/proc/$pid/comm"
+case $tracer:$LD_PRELOAD in sudo:* | *sudo_intercept*) echo intercept ;; esac
+case $LD_PRELOAD in *sudo_noexec*) echo noexec ;; esac
+} 2>/dev/null"""
+"""Prints how sudo confines the shell. It uses only builtins, because a confined shell may be unable to run programs."""
+
+_NEEDS_TTY = re.compile(r"(?<![a-z])tty(?![a-z])", re.IGNORECASE)
+"""sudo's message is translated, but most translations keep this word."""
+
+
+@dataclass(frozen=True, slots=True)
+class SudoRefusal:
+    """Why there is no root shell, and the sudoers options that have to be turned off for netdiag's login."""
+
+    reason: str
+    options: tuple[str, ...] = ()
+
+
+def explain_confinement(lines: Collection[bytes]) -> SudoRefusal | None:
+    """Interpret the output of `CONFINEMENT`; None for a shell that is not confined.
+
+    A shell under log_subcmds answers, but is not used: sudo aborts or stalls a diagnosis, and a rollback that outlives
+    sudo can no longer run programs. From inside, log_subcmds and intercept look the same.
+    """
+    options = ("noexec",) * (b"noexec" in lines) + ("log_subcmds", "intercept") * (b"intercept" in lines)
+    if not options:
+        return None
+    if options == ("noexec",):
+        return SudoRefusal("sudoers sets noexec, so the root shell cannot run programs", options)
+    return SudoRefusal("sudoers sets log_subcmds or intercept, which breaks diagnoses and rollbacks", options)
+
+
+def explain_complaint(complaint: str) -> SudoRefusal:
+    """Interpret the last line that sudo printed before it exited."""
+    options = ("requiretty",) if _NEEDS_TTY.search(complaint) else ()
+    return SudoRefusal(complaint or "sudo -n sh ended without a message", options)
