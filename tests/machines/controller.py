@@ -10,6 +10,8 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
+from packaging.requirements import Requirement
+
 from tests.machines.machine import Machine, Result
 from tests.machines.network import DNS_SERVER, Network
 from tests.machines.roots import cached
@@ -37,18 +39,27 @@ chmod 0440 /etc/sudoers.d/netdiag
 """
 
 
-def pip(command: str, python: str, *words: str | Path) -> None:
+def pip(command: str, python: str, *words: str | Path, stdin: str = "") -> None:
     """Install or download wheels for a machine's Python version, which need not be the one that runs the tests."""
     options = ["--quiet", "--disable-pip-version-check", "--only-binary=:all:", f"--python-version={python}"]
-    subprocess.run([sys.executable, "-m", "pip", command, *options, *words], check=True)
+    subprocess.run([sys.executable, "-m", "pip", command, *options, *words], input=stdin, text=True, check=True)
+
+
+def pip_locked(command: str, python: str, *words: str | Path) -> None:
+    """The same for requirements.lock. pip would evaluate its markers for the Python that it runs on."""
+    target = {"python_version": python, "python_full_version": f"{python}.0"}
+    chosen = []
+    for entry in LOCK.read_text().replace("\\\n", " ").splitlines():
+        text, _, hashes = entry.partition("--hash")
+        wanted = Requirement(text.strip())
+        if wanted.marker is None or wanted.marker.evaluate(target):
+            chosen.append(f"{wanted.name}{wanted.specifier} --hash{hashes}")
+    pip(command, python, "--no-deps", "--require-hashes", "-r", "/dev/stdin", *words, stdin="\n".join(chosen))
 
 
 @contextlib.contextmanager
 def open_controller(network: Network) -> Iterator[Machine]:
-    def install(target: Path) -> None:
-        pip("install", "3.11", "--no-deps", "--require-hashes", "-r", LOCK, "--target", target)
-
-    libraries = cached("libraries", LOCK.read_text(), install)
+    libraries = cached("libraries", LOCK.read_text(), lambda place: pip_locked("install", "3.11", "--target", place))
     compileall.compile_dir(CHECKOUT / "bot", quiet=1)  # the mount is read-only, so each command would compile it again
     mounts = [f"--bind-ro={CHECKOUT}:/opt/checkout", f"--bind-ro={libraries}:/opt/libraries"]
     with Machine(network, "controller", "debian12", address=DNS_SERVER, options=mounts) as controller:

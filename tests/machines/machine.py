@@ -14,6 +14,8 @@ from tests.machines.roots import root_of
 
 REBOOT_STATUS = 133
 ENVIRONMENT = ("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin", "HOME=/root", "LANG=C.UTF-8")
+CONFINE = ("setpriv", "--bounding-set=-sys_module,-sys_time,-sys_rawio,-syslog")
+"""nsenter keeps the capabilities that nspawn drops, such as setting this computer's clock."""
 SERVERS = "nginx haproxy php*-fpm postgresql redis-server keepalived ipvsadm fail2ban"
 """These units are installed but disabled, so that a test pays only for the servers that it starts."""
 
@@ -96,7 +98,7 @@ class Machine:
             *ENVIRONMENT,
         ]
         become = [] if user == "root" else ["runuser", "-u", user, "--"]
-        words = [*enter, *become, "bash", "-ec", textwrap.dedent(script)]
+        words = [*enter, *CONFINE, *become, "bash", "-ec", textwrap.dedent(script)]
         done = subprocess.run(words, input=stdin, capture_output=True, text=True, timeout=within, check=False)
         return Result(done.returncode, done.stdout, done.stderr)
 

@@ -1,0 +1,34 @@
+"""Runs on the bot's machine, because the local Slack listens on loopback only.
+
+It writes its tokens and ids to `slack.json`. Each line in the pipe `typed` is a command by alice, and `channel.json`
+has the text of the messages in the channel.
+"""
+
+import asyncio
+import json
+import os
+from pathlib import Path
+
+from bot.demo.slack import LocalSlack
+
+
+async def main() -> None:
+    async with await LocalSlack.start() as slack:
+        os.mkfifo("typed")
+        typed = os.fdopen(os.open("typed", os.O_RDONLY | os.O_NONBLOCK))
+        known = {"url": slack.api_url, "bot": slack.bot_token, "app": slack.app_token}
+        save("slack.json", known | {"people": dict(slack.people), "channel": slack.channels["netops"]})
+        while True:
+            for line in typed.readlines():
+                await slack.command("alice", "netops", line.strip())
+            save("channel.json", [message.text for message in slack.messages("netops")])
+            await asyncio.sleep(0.2)
+
+
+def save(name: str, value: object) -> None:
+    Path("partial").write_text(json.dumps(value))
+    Path("partial").rename(name)
+
+
+if __name__ == "__main__":
+    asyncio.run(main())

@@ -1,0 +1,28 @@
+"""A healthy server under load raises no false alarm."""
+
+import contextlib
+
+from tests.machines.clients import clients, http
+from tests.machines.controller import Netdiag
+from tests.machines.machine import Machine
+from tests.machines.web_server import PAGES, start_web_server
+
+RUNS = 10
+
+
+def test_ten_diagnoses_of_a_loaded_server_exit_0(machine: Machine, netdiag: Netdiag) -> None:
+    start_web_server(machine)
+    with contextlib.ExitStack() as stack:
+        loads = [stack.enter_context(clients(machine, 80, rate=50, send=http(page))) for page in PAGES]
+        runs = [netdiag.cli("run", "web") for _ in range(RUNS)]
+        tallies = [load.measure(2) for load in loads]
+    assert all(tally.ok and not tally.failed for tally in tallies), tallies
+    assert [run.stdout + run.stderr for run in runs if run.status] == []
+    assert netdiag.pending() == []
+
+
+def test_checks_of_the_kernel_log_do_not_apply_in_a_container(machine: Machine, netdiag: Netdiag) -> None:
+    assert machine.run("dmesg").status != 0
+    host = netdiag.diagnose(machine)
+    assert host["status"] == "healthy"
+    assert {"link-flaps", "device-leaked", "checksums-fail"} <= set(host["not_applicable"])

@@ -1,0 +1,91 @@
+"""netdiag works with the logins of hardened hosts, or gives a remedy that makes it work."""
+
+import re
+
+import pytest
+
+from tests.machines.controller import Netdiag
+from tests.machines.machine import Machine
+
+HARMLESS = {
+    "sudo I/O logs": "echo 'Defaults use_pty,log_input,log_output' >/etc/sudoers.d/security",
+    "hidepid, noexec /tmp": "mount -o remount,hidepid=2 /proc; mount -o remount,noexec /tmp",
+    "zsh": "usermod -s /usr/bin/zsh netdiag",
+    "fish": "usermod -s /usr/bin/fish netdiag",
+    "tcsh": "usermod -s /usr/bin/tcsh netdiag",
+    "banner, noisy .bashrc, German": """
+        usermod -s /bin/bash netdiag
+        sed -i '1i echo Willkommen; printf "no newline"; stty -ixon; export TMOUT=2' ~netdiag/.bashrc
+        echo 'Banner /etc/issue.net' >/etc/ssh/sshd_config.d/banner.conf
+        systemctl restart ssh
+        localedef -i de_DE -f UTF-8 de_DE.UTF-8
+        printf 'LANG=de_DE.UTF-8\\nLC_ALL=de_DE.UTF-8\\nLANGUAGE=de\\n' >/etc/default/locale
+        """,
+}
+REMEDY = re.compile(r"this line (?:to|into) (\S+) there: (.+)")
+
+
+def assert_healthy(netdiag: Netdiag, after: str = "") -> None:
+    done = netdiag.cli("run", "web")
+    assert done.status == 0, f"{after}\n{done.stdout}{done.stderr}"
+    assert "without root" not in done.text, after
+
+
+def assert_can_change(netdiag: Netdiag, machine: Machine) -> None:
+    asked = netdiag.cli("propose", "web", "sysctl.set", "key=net.core.somaxconn", "value=8192", "--reason=test")
+    assert asked.status == 0, asked.text
+    (change,) = netdiag.pending()
+    result = netdiag.approve(change["change"])
+    assert result["state"] == "done", result
+    assert machine.sh("sysctl -n net.core.somaxconn") == "8192"
+
+
+def doctor_remedy(netdiag: Netdiag) -> re.Match[str] | None:
+    (row,) = [row for row in netdiag.json("doctor") if row["about"] == "web"]
+    return REMEDY.search(row["remedy"] or "")
+
+
+def follow(remedy: re.Match[str], machine: Machine) -> None:
+    machine.sh(f"cat >>{remedy[1]}; chmod 0440 {remedy[1]}; visudo -cf {remedy[1]}", stdin=remedy[2] + "\n")
+
+
+def test_hardening_that_needs_no_remedy(machine: Machine, netdiag: Netdiag) -> None:
+    for name, script in HARMLESS.items():
+        machine.sh(script)
+        assert_healthy(netdiag, name)
+    assert_can_change(netdiag, machine)
+
+
+@pytest.mark.parametrize("option", ["requiretty", "noexec", "log_subcmds", "intercept"])
+def test_the_remedy_for_a_sudoers_option_works(option: str, machine: Machine, netdiag: Netdiag) -> None:
+    machine.write("/etc/sudoers.d/security", f"Defaults {option}\n")
+    remedy = REMEDY.search(netdiag.diagnose(machine)["not_root"])
+    assert remedy
+    assert f"!{option}" in remedy[2]
+    follow(remedy, machine)
+    assert_healthy(netdiag)
+    assert_can_change(netdiag, machine)
+
+
+def test_doctor_leads_from_no_rule_and_all_options_to_root(machine: Machine, netdiag: Netdiag) -> None:
+    machine.sh("rm /etc/sudoers.d/netdiag")
+    machine.write("/etc/sudoers.d/security", "Defaults requiretty, noexec, log_subcmds\n")
+    for _ in range(4):  # sudo reveals one obstacle at a time
+        if remedy := doctor_remedy(netdiag):
+            follow(remedy, machine)
+    assert netdiag.cli("doctor").status == 0
+    assert_healthy(netdiag)
+
+
+def test_without_sudo_hidden_processes_are_unknown_and_not_healthy(machine: Machine, netdiag: Netdiag) -> None:
+    machine.sh("rm /etc/sudoers.d/netdiag; mount -o remount,hidepid=2 /proc")
+    host = netdiag.diagnose(machine)
+    assert (host["status"], host["findings"]) == ("unknown", [])
+    assert "NOPASSWD" in host["not_root"]
+
+
+def test_a_login_that_pam_delays_by_25_seconds_works(machine: Machine, netdiag: Netdiag) -> None:
+    machine.sh("echo 'session optional pam_exec.so type=open_session /bin/sleep 25' >>/etc/pam.d/sshd")
+    assert netdiag.cli("doctor").status == 0
+    assert_healthy(netdiag)
+    assert_can_change(netdiag, machine)

@@ -1,0 +1,89 @@
+"""The bot, installed with the commands of docs/operations.md, works inside the sandbox of its systemd unit."""
+
+import json
+import re
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from tests.machines.controller import CHECKOUT, LET_IN, LOCK, pip, pip_locked
+from tests.machines.machine import Machine
+from tests.machines.roots import cached
+
+PYTHON = {"debian12": "3.11", "debian13": "3.13"}
+MANUAL = (CHECKOUT / "docs" / "operations.md").read_text().partition("### With systemd")[2]
+KEY = "/run/credentials/netdiag.service/ssh-key"
+
+
+def wheels_for(release: str) -> Path:
+    """What deploy/install.sh would download: the machines have no route to a package index."""
+
+    def download(target: Path) -> None:
+        pip_locked("download", PYTHON[release], "--dest", target)
+        pip("download", PYTHON[release], "hatchling", "--dest", target)
+
+    return cached(f"wheels-{release}", LOCK.read_text(), download)
+
+
+def install(bot: Machine) -> None:
+    """Run the manual's first block of commands as it is written."""
+    commands = re.search(r"(?:^    .*\n)+", MANUAL, re.MULTILINE)
+    assert commands
+    offline = "export PIP_NO_INDEX=1 PIP_FIND_LINKS=/mnt/wheels; cd /mnt/checkout\n"
+    bot.sh(offline + commands[0], within=900)
+
+
+def start_slack(bot: Machine) -> dict[str, Any]:
+    server = "/opt/netdiag/bin/python -I /mnt/checkout/tests/machines/slack_server.py"
+    bot.sh(f"mkdir /srv/slack; systemd-run --unit=slack --working-directory=/srv/slack {server}")
+    bot.wait_until("test -e /srv/slack/slack.json")
+    return json.loads(bot.sh("cat /srv/slack/slack.json"))
+
+
+def configure(bot: Machine, web: Machine, slack: dict[str, Any]) -> None:
+    """Follow the first day, and then the manual's numbered steps."""
+    bot.sh(f"ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519; echo '{web.address} web' >>/etc/hosts")
+    web.sh(LET_IN, stdin=bot.sh("cat ~/.ssh/id_ed25519.pub") + "\n")
+    people = f"alice {slack['people']['alice']}, bob {slack['people']['bob']}"
+    bot.sh(f"""
+        mkdir ~/first-day; cd ~/first-day
+        netdiag init web --user netdiag --people '{people}' \\
+            --channel {slack["channel"]} --accept-new-host-keys --yes
+        install -m 0644 inventory/* /etc/netdiag/
+        cd /etc/netdiag
+        echo {slack["bot"]} >secrets/slack-bot-token
+        echo {slack["app"]} >secrets/slack-app-token
+        openssl rand -hex 20 >secrets/alerts-token
+        openssl rand -hex 20 >secrets/metrics-token
+        cp ~/.ssh/id_ed25519 secrets/ssh-key
+        sed -i '/^defaults:/a\\  key: {KEY}' hosts.yaml
+        sed -i '/^\\[slack]/a api_url = "{slack["url"]}"' netdiag.toml
+        systemctl enable --now netdiag
+        """)
+    bot.wait_until("curl -fs http://127.0.0.1:9180/readyz")
+
+
+def test_the_installed_bot_answers_and_doctor_reports_no_fault(boot: Callable[..., Machine], release: str) -> None:
+    web = boot("web")
+    bot = boot("bot", f"--bind-ro={CHECKOUT}:/mnt/checkout", f"--bind-ro={wheels_for(release)}:/mnt/wheels")
+    install(bot)
+    configure(bot, web, start_slack(bot))
+
+    status = bot.sh("cat /proc/$(systemctl show --value -p MainPID netdiag)/status").splitlines()
+    assert {"NoNewPrivs:\t1", "Seccomp:\t2", "CapBnd:\t0000000000000000"} <= set(status)
+    bot.sh("echo '/netdiag web' >/srv/slack/typed")
+    bot.wait_until("grep -i 'web.*healthy' /srv/slack/channel.json")
+
+    doctor = bot.run("cd /; netdiag doctor --running")
+    assert doctor.status == 0, doctor.stdout + doctor.stderr
+
+    # An approver at the terminal shares the state directory, but must not get the bot's keys.
+    bot.sh("useradd --create-home --groups netdiag bob; useradd --create-home guest")
+    bot.write("/etc/systemd/system/netdiag.service.d/shared.conf", "[Service]\nStateDirectoryMode=2770\n")
+    bot.sh("systemctl daemon-reload; systemctl restart netdiag")
+    bot.wait_until("curl -fs http://127.0.0.1:9180/readyz")
+    for user in ("bob", "guest", "netdiag"):
+        doctor = bot.run("cd /; netdiag doctor --running", user=user)
+        assert doctor.status in (0, 3), doctor.stdout + doctor.stderr
+        assert "chown" not in doctor.text
+    assert bot.sh("systemctl show --value -p NRestarts netdiag") == "0"
