@@ -57,7 +57,7 @@ SHORTEST_SHIPPED = 5
 program.section_seconds = output.section_seconds = _limit_in_tests
 
 WAITING = (
-    ("lab/",),
+    ("lab/", "machines/"),
     (
         "e2e/", "demo/", "engine/path/", "adapters/ssh/", "adapters/http/test_restart.py", "cli/test_sweep.py",
         "adapters/store/test_processes.py", "core/visit/test_visit.py", "core/change/test_host_program",
