@@ -7,18 +7,20 @@ The undo has to work on a host where nothing can be written any more, so it need
 whole text in memory, and what it writes down is for people. In the worst case the ledger says less than the host does.
 """
 
-APPLY = r"""
-# outlive: may a process of ours outlive the session it was started in?
-outlive() {
-  case $(cat /proc/self/cgroup 2>/dev/null) in
-    *session-*.scope*)
-      case $(timeout -s KILL 5 loginctl show-session -p KillUserProcesses 2>/dev/null 9>&-) in
-        *=yes) refuse unarmed "logind ends processes with their session (KillUserProcesses=yes), and with them the\
- automatic revert: name the login user in KillExcludeUsers= of logind.conf" ;;
-      esac ;;
-  esac
-}
+from bot.core.change.host_session import KILLED_AT_LOGOUT, SESSION, SPARE_USER
+from bot.core.change.host_tools import PROGRAM_TOOLS
 
+APPLY = rf"""{SESSION}
+# outlive: make sure that the processes we start from now on survive the end of this session.
+outlive() {{
+  in_session || return 0
+  leave_session "netdiag-$ID.scope" || ! killed_at_logout ||
+    refuse unarmed "{KILLED_AT_LOGOUT}: {SPARE_USER.format(user="$WHO")}"
+}}
+
+TOOLS='{" ".join(PROGRAM_TOOLS)}'
+"""
+APPLY += r"""
 # arm: start the automatic revert. It gets its text and not the name of a file, which may be gone when it is needed. It
 # says who it is as soon as it waits.
 arm() {
@@ -42,7 +44,7 @@ failed() {
 }
 
 main() {
-  need timeout od tr dd tail date mkdir mv rm sleep cat id $REVERSIBLE
+  need $TOOLS $REVERSIBLE
   lock "$WAIT" || busy
   clock
   if recall; then answer 12 seen "$STATE" "$AT"; fi

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from bot.core.change.change import Argv, Change, HostCheck, Plan
 from bot.core.change.host_functions import FUNCTIONS
 from bot.core.change.host_mains import APPLY, CONFIRM, DEADMAN, INQUIRE
+from bot.core.change.host_tools import ROLLBACK_TOOL
 
 MAX_SKEW = 30
 """Maximum difference in seconds between the host's clock and the bot's. With more, the host refuses."""
@@ -160,7 +161,7 @@ def _define_settings(change: Change, nonce: str, layout: HostLayout) -> str:
         "SETTLE": str(layout.settle),
         "WITHIN": str(change.confirm_within),
         # A reversible change needs a process that outlives the session. The value is the tool for it, or empty.
-        "REVERSIBLE": "setsid" if change.plan.inverse else "",
+        "REVERSIBLE": ROLLBACK_TOOL if change.plan.inverse else "",
     }
     _require_safe_id(change.id)
     _require_safe_id(nonce)

@@ -1,0 +1,61 @@
+"""Works out which tools a change needs on its host, and names the packages that provide them."""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from bot.core.change.change import Argv, Plan
+
+PROGRAM_TOOLS = ("timeout", "od", "tr", "dd", "tail", "date", "mkdir", "mv", "rm", "sleep", "cat", "id")
+"""The tools that the host program itself runs, whatever the change."""
+ROLLBACK_TOOL = "setsid"
+"""Starts the automatic rollback of a reversible change."""
+
+PACKAGES: Mapping[str, str] = {
+    **dict.fromkeys((*PROGRAM_TOOLS, "cut", "head", "readlink", "sort", "stat", "wc"), "coreutils"),
+    **dict.fromkeys((ROLLBACK_TOOL, "chrt", "flock", "nsenter"), "util-linux"),
+    **dict.fromkeys(("ip", "ss"), "iproute2 or iproute"),
+    **dict.fromkeys(("modprobe", "rmmod"), "kmod"),
+    **dict.fromkeys(("journalctl", "systemctl"), "systemd"),
+    **{tool: tool for tool in ("ethtool", "grep", "ipvsadm", "sed")},
+    "awk": "gawk or mawk",
+    "conntrack": "conntrack or conntrack-tools",
+    "find": "findutils",
+    "sysctl": "procps or procps-ng",
+    "tc": "iproute2 or iproute-tc",
+}
+"""The package of each tool, with its name on Debian and on RHEL where they differ."""
+
+_LITERAL = re.compile(r"'[^']*'")
+_COMMAND = re.compile(r"(?:^|[;&|({\n])(?:\s*(?:!|if|elif|then|else|do|while|until|exec)(?=\s))*\s*([\w-]+)(?![\w=-])")
+_OPTIONAL = re.compile(r"command -v ([\w-]+)")
+
+
+def list_needed_tools(plans: Iterable[Plan]) -> tuple[str, ...]:
+    """Every tool that applying, verifying and rolling back these plans would run."""
+    tools = list(PROGRAM_TOOLS)
+    for plan in plans:
+        checks = (check.argv for check in (*plan.precondition, *plan.verify, *plan.lasts))
+        tools += [ROLLBACK_TOOL] if plan.inverse else []
+        tools += [tool for argv in (*plan.steps, *plan.lasting, *plan.inverse, *checks) for tool in _find_tools(argv)]
+    return tuple(dict.fromkeys(tools))
+
+
+def _find_tools(argv: Argv) -> Iterator[str]:
+    """The command itself, and what it runs through `nsenter -t PID -n` or `sh -c`."""
+    yield argv[0]
+    match argv:
+        case ("nsenter", "-t", _, "-n", first, *rest):
+            yield from _find_tools((first, *rest))
+        case ("sh", "-c", script, *_):
+            # Only known tools count: any other word here may be a builtin, a function or a `case` pattern.
+            called = _COMMAND.findall(_LITERAL.sub("''", script))
+            yield from (tool for tool in called if tool in PACKAGES and tool not in _OPTIONAL.findall(script))
+
+
+def name_tools(tools: Sequence[str]) -> str:
+    """The tools with their packages: "sysctl (package procps or procps-ng), od, tr (package coreutils)"."""
+    packages = dict.fromkeys(PACKAGES.get(tool, "") for tool in tools)
+    return ", ".join(
+        ", ".join(tool for tool in tools if PACKAGES.get(tool, "") == package) + (package and f" (package {package})")
+        for package in packages
+    )
