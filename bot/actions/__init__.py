@@ -56,6 +56,7 @@ def _load_foreign(own: Mapping[str, Action[Any]]) -> tuple[Mapping[str, Action[A
         if not action.title:
             yield "it has no `title`"
         known = probes.catalog()
-        yield from (f'it reads "{name}", which is no probe' for name in action.reads if name not in known)
+        reads = (*action.reads, *action.reads_late)
+        yield from (f'it reads "{name}", which is no probe' for name in reads if name not in known)
 
     return load_parts(ACTIONS, Action, own, list_faults)

@@ -75,8 +75,9 @@ CONNECTION = HostFailure(cause=FailureCause.UNREACHABLE, reason="connection refu
 
 
 def kind(program: str) -> str:
-    """The purpose of a program: "hello", "apply", "confirm" or "inquire"."""
+    """The purpose of a program: "preflight", "hello", "apply", "confirm" or "inquire"."""
     marks = {"BOT_NOW=": "apply", "answer 0 confirmed": "confirm", "answer 0 told": "inquire"}
+    marks |= {"netdiag-preflight-end": "preflight"}
     return next((name for mark, name in marks.items() if mark in program), "hello")
 
 
@@ -99,8 +100,9 @@ class LocalShell:
         self, host: Host, program: str, *, deadline: float, max_bytes: int, fresh: bool = False, silence: float = 0
     ) -> ProgramOutput | HostFailure:
         what = kind(program)
-        self.sent.append(what)
-        self.fresh.append(fresh)
+        if what != "preflight":  # `sent` is about what happens after a proposal
+            self.sent.append(what)
+            self.fresh.append(fresh)
         how = self.cut.get(what, "")
         if how == "before":
             return CONNECTION

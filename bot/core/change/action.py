@@ -57,3 +57,5 @@ class Action(Generic[P]):
     completes: bool = False
     """Whether it makes settings count that were changed before it, as a reload does. When a fix that ends with it is
     undone, it runs once more after the rest."""
+    reads_late: tuple[str, ...] = ()
+    """Probes that are read in a short visit of their own, only when this action is about to be proposed."""

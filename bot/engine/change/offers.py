@@ -12,6 +12,7 @@ from bot.core.playbook.playbook import Playbook
 from bot.core.report.report import Finding, Offer, Proposal
 from bot.core.timestamps import parse_timestamp
 from bot.core.visit.snapshot import Snapshot
+from bot.engine.change.preflight import add_late_facts
 from bot.engine.change.propose import (
     ProposalRequest,
     offer_of_change,
@@ -54,7 +55,7 @@ async def propose_offers(  # noqa: PLR0917 - the parts of one request
         for record in own:
             if record.change.follows:  # it has its approval, and ends with the change before it
                 proposals[_fix_key(offer_of_change(record.change))] = proposal_of_record(record)
-        steps = [one.change for one in own if _can_still_run(one.change, remedy, seen)]
+        steps = [one.change for one in own if await _can_still_run(one.change, remedy, host, seen)]
         for offer, step in (
             *((offer, None) for offer in finding.offers),
             *((offer_of_change(one), one) for one in steps),
@@ -83,8 +84,9 @@ async def _list_open_steps(remedy: ChangeService, host: Host) -> Sequence[Change
     return [record for record in known if record.change.id in later]
 
 
-def _can_still_run(change: Change, remedy: ChangeService, seen: Snapshot) -> bool:
-    plan = plan_offer(remedy, offer_of_change(change), seen)
+async def _can_still_run(change: Change, remedy: ChangeService, host: Host, seen: Snapshot) -> bool:
+    offer = offer_of_change(change)
+    plan = plan_offer(remedy, offer, await add_late_facts(remedy, host, offer, seen))
     return isinstance(plan, Plan) and does_same_work(plan, change.plan)
 
 

@@ -1,7 +1,7 @@
 """Turns the offer of a finding into a change that can be approved."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Any
 
@@ -22,7 +22,13 @@ from bot.core.change.change import Change, FollowUp, LaterStep, Plan, list_expec
 from bot.core.change.host_program import compose_apply_program, compose_confirm_program
 from bot.core.change.policy import Policy, PolicyDenial, requester_name
 from bot.core.change.sequence import excludes, is_reversible, list_commands, list_steps, list_undo_commands, whole_risk
-from bot.core.change.wording import describe_gain, describe_impact, describe_next_step, describe_steps, format_step
+from bot.core.change.wording import (
+    describe_gain,
+    describe_impact,
+    describe_next_step,
+    describe_steps,
+    format_step,
+)
 from bot.core.errors import ConfigError, suggest_name
 from bot.core.hosts.host import Host
 from bot.core.people import Actor
@@ -30,6 +36,7 @@ from bot.core.report.report import Finding, Offer, Proposal, Risk, Severity
 from bot.core.timestamps import format_timestamp
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
+from bot.engine.change.preflight import add_late_facts, find_obstacle
 from bot.engine.ports.store import JournalDown
 
 FINDING_KIND = "finding"
@@ -81,6 +88,7 @@ async def draft_change(bench: ChangeContext, wish: ProposalRequest) -> Change | 
     """Plan the offer as a change that is not stored yet, or return a refused proposal."""
     if wish.seen.not_root:
         return refused_proposal(wish, f"only root can change {wish.host.name}: {wish.seen.not_root}")
+    wish = replace(wish, seen=await add_late_facts(bench, wish.host, wish.offer, wish.seen))
     plan = plan_offer(bench, wish.offer, wish.seen)
     if isinstance(plan, Refused):
         return refused_proposal(wish, plan.reason)
@@ -91,9 +99,11 @@ async def draft_change(bench: ChangeContext, wish: ProposalRequest) -> Change | 
         return refused_proposal(wish, reason, plan)
     try:
         ground = await bench.ground(wish.host)
-        return _add_later_steps(bench, wish, _build_draft(bench, wish, plan, ground.policy), ground)
+        draft = _add_later_steps(bench, wish, _build_draft(bench, wish, plan, ground.policy), ground)
+        obstacle = "" if wish.held else await find_obstacle(bench, wish.host, draft)
     except (ConfigError, JournalDown, ValueError) as error:
         return refused_proposal(wish, str(error), plan)
+    return refused_proposal(wish, obstacle, plan) if obstacle else draft
 
 
 async def submit_draft(bench: ChangeContext, wish: ProposalRequest, draft: Change) -> Proposal:

@@ -49,7 +49,7 @@ class HurriedShell(LocalShell):
 
     async def run(self, *args: Any, **options: Any) -> ProgramOutput | HostFailure:
         output = await super().run(*args, **options)
-        return replace(output, timed_out=True) if self.sent[-1] == "apply" else output
+        return replace(output, timed_out=True) if self.sent[-1:] == ["apply"] else output
 
 
 async def test_a_change_that_takes_longer_than_the_bot_waits_is_still_under_way(tmp_path: Path) -> None:
@@ -72,7 +72,7 @@ class PatientShell(LocalShell):
 
     async def run(self, *args: Any, **options: Any) -> ProgramOutput | HostFailure:
         output = await super().run(*args, **options)
-        if self.sent[-1] == "confirm":
+        if self.sent[-1:] == ["confirm"]:
             self.allowed.append(options["deadline"])
         return output
 

@@ -1,0 +1,60 @@
+"""Composes and parses the preflight: a read-only program that finds out whether a host could run a change.
+
+It runs before a change is proposed, and in `netdiag doctor`.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+
+from bot.core.change.host_program import DEFAULT_LAYOUT, HostLayout, quote_word
+from bot.core.change.host_session import SESSION
+from bot.core.text import sanitize_text
+
+_MAIN = r"""
+number=0
+for tool in "$@"; do
+  command -v "$tool" >/dev/null 2>&1 || echo "missing $number"
+  number=$((number + 1))
+done
+if ! in_session || ! killed_at_logout; then echo 'logout spared'
+elif ask_systemd get-property Version; then echo 'logout escaped'
+else echo "logout killed $WHO"
+fi
+echo netdiag-preflight-end
+"""
+
+
+class AtLogout(StrEnum):
+    """What happens to the automatic rollback when netdiag's SSH session ends."""
+
+    SPARED = "spared"
+    """logind does not kill this user's processes."""
+    ESCAPED = "escaped"
+    """It does, but the rollback runs in a systemd scope of its own."""
+    KILLED = "killed"
+
+
+@dataclass(frozen=True, slots=True)
+class Preflight:
+    """The tools that are missing, and the fate of the automatic rollback. `user` is set if it would be killed."""
+
+    missing: tuple[str, ...]
+    at_logout: AtLogout
+    user: str = ""
+
+
+def compose_preflight_program(tools: Sequence[str], layout: HostLayout = DEFAULT_LAYOUT) -> str:
+    """The program that looks for `tools` in the PATH that a change would have."""
+    settings = f"export PATH={quote_word(layout.path)} LC_ALL=C\nset -- {' '.join(map(quote_word, tools))}"
+    return f"(\n{settings}\n{SESSION}{_MAIN}) </dev/null\n"
+
+
+def parse_preflight(stdout: bytes, tools: Sequence[str]) -> Preflight | None:
+    """Parse the answer of the program for these tools. None if it is incomplete."""
+    lines = stdout.decode("utf-8", "replace").splitlines()
+    missing = tuple(tool for number, tool in enumerate(tools) if f"missing {number}" in lines)
+    match [line.split() for line in lines[-2:]]:
+        case [["logout", "spared" | "escaped" | "killed" as fate, *user], ["netdiag-preflight-end"]]:
+            return Preflight(missing, AtLogout(fate), sanitize_text(" ".join(user), 64))
+    return None

@@ -1,0 +1,56 @@
+"""Checks what can be known about a change before anybody is asked to approve it.
+
+These reads happen only when there is something to propose, so the visit of a healthy host does not pay for them.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from bot.core.change.change import Change
+from bot.core.change.host_preflight import AtLogout, compose_preflight_program, parse_preflight
+from bot.core.change.host_session import KILLED_AT_LOGOUT, SPARE_USER
+from bot.core.change.host_tools import list_needed_tools, name_tools
+from bot.core.change.sequence import list_steps
+from bot.core.hosts.host import Host, HostFailure, Transport
+from bot.core.report.report import Offer
+from bot.core.visit.probe import Unknown
+from bot.core.visit.snapshot import Snapshot
+from bot.engine.change.context import ChangeContext
+
+DEADLINE = 30.0
+_MAX_BYTES = 16_384
+
+
+async def add_late_facts(bench: ChangeContext, host: Host, offer: Offer, seen: Snapshot) -> Snapshot:
+    """Add the facts that the offer's actions need only for planning (`Action.reads_late`)."""
+    names = [name for name in dict.fromkeys(_list_late_probes(bench, offer)) if name not in seen.outcomes]
+    if not names or host.transport is Transport.REPLAY:
+        return seen
+    visit = await bench.observer.glance(host, names)
+    late = dict.fromkeys(names, Unknown(visit.reason)) if isinstance(visit, HostFailure) else visit.outcomes
+    return replace(seen, outcomes={**late, **seen.outcomes})
+
+
+def _list_late_probes(bench: ChangeContext, offer: Offer) -> Iterator[str]:
+    if action := bench.actions.get(offer.action):
+        yield from action.reads_late
+    if offer.then:
+        yield from _list_late_probes(bench, offer.then)
+
+
+async def find_obstacle(bench: ChangeContext, host: Host, change: Change) -> str:
+    """Why the host could not run the change with its later steps, or ""."""
+    plans = [step.plan for step in list_steps(change)]
+    tools = list_needed_tools(plans)
+    program = compose_preflight_program(tools, bench.layout)
+    output = await bench.shell.run(host, program, deadline=DEADLINE, max_bytes=_MAX_BYTES)
+    if isinstance(output, HostFailure):
+        return f"the preflight check on {host.name} failed: {output.reason}"
+    found = parse_preflight(output.stdout, tools)
+    if found is None:
+        return f"the preflight check on {host.name} did not finish"
+    if found.missing:
+        return f"this change needs tools that are not installed on {host.name}: {name_tools(found.missing)}"
+    if found.at_logout is AtLogout.KILLED and any(plan.inverse for plan in plans):
+        return f"{KILLED_AT_LOGOUT}. On {host.name}, {SPARE_USER.format(user=found.user)}"
+    return ""
