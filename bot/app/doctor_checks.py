@@ -24,6 +24,7 @@ from bot.adapters.files.source import PartlyValid, list_names
 from bot.adapters.files.sweeps import FILE as SWEEPS
 from bot.adapters.files.sweeps import FileSweepConfig
 from bot.app import check_hosts
+from bot.app.doctor_changes import check_changes
 from bot.app.doctor_finding import (
     DoctorFinding,
     DoctorState,
@@ -222,15 +223,10 @@ async def _check_hosts(place: Installation) -> AsyncIterator[DoctorFinding]:
         elif abs(result.clock_skew) > SKEW_ALLOWED:
             remedy = "synchronise its clock (chrony, systemd-timesyncd); until then the host may refuse changes"
             yield DoctorFinding(name, "fault", f"clock is off by {result.clock_skew:+.1f} s", remedy)
-        elif result.missing_tools:
-            missing = " ".join(result.missing_tools)
-            yield DoctorFinding(
-                name, "unknown", f"missing: {missing}", "install them; checks that need them are unknown"
-            )
         else:
-            yield DoctorFinding(
-                name, "ok", f"read as root in {result.warm * 1000:.0f} ms, clock {result.clock_skew:+.2f} s"
-            )
+            summary = f"read as root in {result.warm * 1000:.0f} ms, clock {result.clock_skew:+.2f} s"
+            for finding in check_changes(name, result, summary):
+                yield finding
 
 
 async def _check_slack(place: Installation) -> AsyncIterator[DoctorFinding]:

@@ -1,4 +1,4 @@
-"""Checks the access to hosts: login, root, tools, speed and clock."""
+"""Checks the access to hosts: login, root, tools, speed, clock, and what limits changes there."""
 
 import asyncio
 import re
@@ -8,6 +8,8 @@ from datetime import datetime
 
 from pydantic import BaseModel, ConfigDict
 
+from bot.core.change.host_preflight import AtLogout, compose_preflight_program, parse_preflight
+from bot.core.change.host_tools import PROGRAM_TOOLS
 from bot.core.hosts.host import FailureCause, Host, HostFailure, Transport
 from bot.core.text import sanitize_text
 from bot.engine.diagnosis.observe import advise_root
@@ -21,12 +23,27 @@ OPTIONAL_TOOLS = ("conntrack", "ethtool", "ipvsadm", "journalctl", "systemctl", 
 """Tools that matter only on hosts that use what they are for."""
 
 DEADLINE = 30.0
-_MAX_BYTES = 4096
+_MAX_BYTES = 16_384
 
 _PROGRAM = f"""\
 date +%s.%N
 for tool in {" ".join(REQUIRED_TOOLS + OPTIONAL_TOOLS)}; do command -v "$tool" >/dev/null 2>&1 && echo "$tool"; done
 :"""
+_SERVICES = r"""
+if [ -d /run/systemd/system ]; then
+  systemctl --version | awk 'NR == 1 { print "systemd", $2 }'
+  files=$(ss -ltnp | awk '{ while (match($0, /pid=[0-9]+/)) {
+    print "/proc/" substr($0, RSTART + 4, RLENGTH - 4) "/cgroup"; $0 = substr($0, RSTART + RLENGTH) } }')
+  units=$(cat $files </dev/null | awk -F/ '
+    /system\.slice\/.*\.service$/ && $NF !~ /^systemd-/ && !seen[$NF]++ { print $NF }')
+  for unit in $units; do
+    [ "$(systemctl show -p CanReload -- "$unit")" != CanReload=no ] || printf 'no-reload %s\n' "$unit"
+  done
+fi 2>/dev/null
+"""
+"""sh: prints the version of systemd, and the services with a TCP listener that have no reload."""
+_SYSTEMD = re.compile(r"^systemd ([0-9]{1,4})", re.MULTILINE)
+_NO_RELOAD = re.compile(r"^no-reload (.+)", re.MULTILINE)
 _CLOCK = re.compile(r"([0-9]{1,12})(?:\.([0-9]{9}))?")
 
 
@@ -57,6 +74,14 @@ class HostAccess(BaseModel):
     """Seconds on the open connection: one round trip."""
     root_remedy: str = ""
     """If programs do not run as root, how to allow it."""
+    systemd: int | None = None
+    """The version of systemd. None if the host does not run it."""
+    cannot_reload: tuple[str, ...] = ()
+    """The systemd services with a TCP listener that have no reload (`CanReload=no`)."""
+    at_logout: AtLogout = AtLogout.SPARED
+    """What happens to the automatic rollback when the SSH session ends."""
+    killed_user: str = ""
+    """The user whose processes logind kills, if that includes the rollback."""
 
 
 AccessResult = HostAccess | HostFailure
@@ -107,7 +132,29 @@ async def check_host_access(shell: Shell, host: Host, clock: Clock) -> AccessRes
     warm = await _run_test_program(shell, host, clock)
     if isinstance(warm, HostFailure):
         return warm
-    return _build_access(host, cold, warm)
+    access = _build_access(host, cold, warm)
+    return access if isinstance(access, HostFailure) else await _add_change_limits(shell, host, access)
+
+
+async def _add_change_limits(shell: Shell, host: Host, access: HostAccess) -> AccessResult:
+    """Run the preflight that precedes every proposal. It is a program of its own, so that it is not timed."""
+    program = _SERVICES + compose_preflight_program(PROGRAM_TOOLS)
+    output = await shell.run(host, program, deadline=DEADLINE, max_bytes=_MAX_BYTES)
+    if isinstance(output, HostFailure):
+        return output
+    found = parse_preflight(output.stdout, PROGRAM_TOOLS)
+    if found is None:
+        return _protocol_failure(host, "the check of its tools, systemd and logind did not finish")
+    text = output.stdout.decode("utf-8", "replace")
+    version = _SYSTEMD.search(text)
+    limits = {
+        "missing_tools": tuple(dict.fromkeys((*access.missing_tools, *found.missing))),
+        "systemd": int(version[1]) if version else None,
+        "cannot_reload": tuple(sorted(sanitize_text(unit, 100) for unit in _NO_RELOAD.findall(text))),
+        "at_logout": found.at_logout,
+        "killed_user": found.user,
+    }
+    return access.model_copy(update=limits)
 
 
 async def _run_test_program(
@@ -163,5 +210,5 @@ def _protocol_failure(host: Host, why: str) -> HostFailure:
     return HostFailure(
         cause=FailureCause.PROTOCOL,
         reason=f"login to {host.name} works, but {why}",
-        remedy=f"log in by hand and check: ssh -p {host.port} {host.user}@{host.address} sh",
+        remedy=f"log in manually and check: ssh -p {host.port} {host.user}@{host.address} sh",
     )

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.app.doctor_changes import check_changes
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.engine.diagnosis.check_access import OPTIONAL_TOOLS, REQUIRED_TOOLS, HostAccess, check_access
 from bot.engine.ports.hosts import ProgramOutput
@@ -21,6 +22,7 @@ class Fleet:
         self.trip, self.skew = 0.2, 5.0
         self.tools = REQUIRED_TOOLS + OPTIONAL_TOOLS
         self.output = {"root": True, "root_reason": "", "host_key": "SHA256:k", **other}
+        self.preflight = b"logout spared\nnetdiag-preflight-end\n"
         self.asked: list[bool] = []
         self.at_once = self.most = 0
 
@@ -29,6 +31,8 @@ class Fleet:
     ) -> ProgramOutput | HostFailure:
         if host.name.startswith("dead"):
             return DOWN
+        if "netdiag-preflight-end" in program:
+            return ProgramOutput(**{"stdout": self.preflight, "status": 0, **self.output})  # type: ignore[arg-type]
         self.at_once += 1
         self.most = max(self.most, self.at_once)
         await asyncio.sleep(0)
@@ -68,6 +72,27 @@ async def test_a_clock_without_fractions_is_known_to_half_a_second(date: str) ->
     assert isinstance(result, HostAccess)
     assert abs(result.clock_skew - 5) <= 0.51
     assert result.clock_within >= 0.5
+
+
+async def test_an_old_systemd_and_a_service_without_a_reload_are_notes() -> None:
+    fleet = Fleet(FakeClock())
+    fleet.preflight = b"systemd 219\nno-reload redis.service\nlogout escaped\nnetdiag-preflight-end\n"
+    result = await one(fleet)
+    assert isinstance(result, HostAccess)
+    (finding,) = check_changes("node", result, "")
+    assert finding.state == "ok"
+    for note in ("systemd 219 has no InvocationID", "redis.service cannot reload", "runs in its own scope"):
+        assert note in finding.detail
+
+
+async def test_each_obstacle_to_changes_has_a_finding_of_its_own() -> None:
+    fleet = Fleet(FakeClock())
+    fleet.preflight = b"missing 1\nlogout killed ops\nnetdiag-preflight-end\n"
+    result = await one(fleet)
+    assert isinstance(result, HostAccess)
+    tools, logind = check_changes("node", result, "")
+    assert (tools.state, tools.detail) == ("unknown", "missing: od (package coreutils)")
+    assert (logind.state, logind.remedy.startswith("add ops to KillExcludeUsers=")) == ("fault", True)
 
 
 async def test_missing_tools_are_told_and_optional_ones_are_not_missed() -> None:
