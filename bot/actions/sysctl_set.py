@@ -16,6 +16,7 @@ from bot.actions._common import (
     require_facts_of_namespace,
 )
 from bot.actions._sysctl_offer import judge_offered_setting, judge_setting
+from bot.actions._sysctl_persist import DropIn, describe_reset, is_set_at_boot, plan_drop_in
 from bot.actions._sysctl_values import (
     check_forbidden,
     check_value,
@@ -25,7 +26,7 @@ from bot.actions._sysctl_values import (
 )
 from bot.actions._sysctl_words import MEMORY_LIMITS, SOMAXCONN, Setting, describe_setting
 from bot.core.change.action import Action, Refused
-from bot.core.change.change import Argv, HostCheck, Plan, Undo
+from bot.core.change.change import HostCheck, Plan, Undo
 from bot.core.change.guide import Guide, Target
 from bot.core.change.host_program import collapse_blanks
 from bot.core.errors import RequestError, suggest_name
@@ -40,13 +41,6 @@ KEY = re.compile(r"net(\.[A-Za-z0-9_-]{1,64}){2,8}")
 VALUE = re.compile(r"[A-Za-z0-9_+.,:-]{1,64}( [A-Za-z0-9_+.,:-]{1,64}){0,7}")
 RP_FILTER_KEY = re.compile(r"net\.ipv4\.conf\.([^.]{1,64})\.rp_filter")
 FORWARDING_KEY = re.compile(r"net\.ipv4\.(?:ip_forward|conf\.([^.]{1,64})\.forwarding)")
-DROP_IN = "/etc/sysctl.d/90-netdiag-{}.conf"
-
-WRITE_FILE = """[ -e "$1" ] || printf '%s\\n' "$2" >"$1"; [ "$(cat "$1")" = "$2" ]"""
-"""sh: writes line $2 to file $1. Fails if somebody else has written the file meanwhile."""
-REMOVE_FILE = """[ "$(cat "$1" 2>/dev/null)" != "$2" ] || rm -f "$1\""""
-"""sh: removes file $1 if it has only line $2. It may never have been written, or be somebody else's by now."""
-READ_FILE = 'if [ -e "$1" ]; then cat "$1"; else echo absent; fi'
 
 
 class SysctlSet(NamespaceParams):
@@ -58,7 +52,7 @@ class SysctlSet(NamespaceParams):
     """A number or word, or several separated by single spaces."""
     persist: bool = False
     """Also write a file to /etc/sysctl.d, once the change is confirmed, so that the value survives a reboot. Only for
-    the host's own namespace."""
+    the host's own namespace. Refused if another file would override it."""
 
 
 TAKES_EFFECT_LATER: tuple[tuple[str, str], ...] = (
@@ -136,11 +130,11 @@ def plan(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
     known = None if isinstance(sockets, Refused) else sockets
     old = collapse_blanks(old)
     fault = (
-        _check_useful(params, space, old, value)
+        _check_useful(params, space, (old, value), snapshot)
         or check_forbidden(params.key, old, value)
         or check_value(params.key, old, value, known)
     )
-    return Refused(fault) if fault else _build_plan(params, space, (old, value), known, name_owner(space, snapshot))
+    return Refused(fault) if fault else _build_plan(params, space, (old, value), known, snapshot)
 
 
 def _check_syntax(key: str, value: str) -> str:
@@ -151,9 +145,11 @@ def _check_syntax(key: str, value: str) -> str:
     return ""
 
 
-def _check_useful(params: SysctlSet, space: Namespace, old: str, value: str) -> str:
-    if old == value:
-        return f"nothing to do: {params.key} is already {value} {describe_place(space.label)}"
+def _check_useful(params: SysctlSet, space: Namespace, values: tuple[str, str], snapshot: Snapshot) -> str:
+    old, value = values
+    if old == value and (not params.persist or (space.host and is_set_at_boot(params.key, value, snapshot))):
+        also = ", and is set at boot" if params.persist else ""
+        return f"nothing to do: {params.key} is already {value} {describe_place(space.label)}{also}"
     if params.persist and not space.host:
         return (
             f"{params.key} cannot be made persistent in {space.label}: its values are lost with the namespace; "
@@ -180,33 +176,74 @@ def _current_value(values: SysctlFacts, snapshot: Snapshot, netns: str, key: str
 
 
 def _build_plan(
-    params: SysctlSet, space: Namespace, values: tuple[str, str], sockets: SockstatFacts | None, owner: str
-) -> Plan:
-    old, value = values
+    params: SysctlSet, space: Namespace, values: tuple[str, str], sockets: SockstatFacts | None, snapshot: Snapshot
+) -> Plan | Refused:
+    key, (old, value), owner = params.key, values, name_owner(space, snapshot)
     enter, target = enter_namespace(space)
     # core/trends/drift.py finds the key and the label in these words
-    read = HostCheck(about=f"{params.key} in {space.label}", argv=(*enter, "sysctl", "-n", params.key), expect=old)
+    read = HostCheck(about=f"{key} in {space.label}", argv=(*enter, "sysctl", "-n", key), expect=old)
     where = describe_place(space.label, space.id)
-    risk, impact = describe_effect(params.key, old, value, sockets)
-    title, does = _describe(params.key, old, value, sockets, owner)
-    path, line = DROP_IN.format(params.key), f"{params.key} = {value}"
-    file = HostCheck(about=path, argv=("sh", "-c", READ_FILE, "sh", path), expect="absent")
-    forget: tuple[Argv, ...] = (("sh", "-c", REMOVE_FILE, "sh", path, line),)
-    return Plan(
-        steps=((*enter, "sysctl", "-w", f"{params.key}={value}"),),
-        precondition=(*target, read, *([file] if params.persist else [])),
-        inverse=((*enter, "sysctl", "-w", f"{params.key}={old}"), *(forget if params.persist else ())),
+    risk, impact = describe_effect(key, old, value, sockets)
+    title, does = _describe(key, old, value, sockets, owner)
+    runtime = Plan(
+        steps=((*enter, "sysctl", "-w", f"{key}={value}"),),
+        precondition=(*target, read),
+        inverse=((*enter, "sysctl", "-w", f"{key}={old}"),),
         verify=(*target, read.model_copy(update={"expect": value})),
-        lasting=(("sh", "-c", WRITE_FILE, "sh", path, line),) if params.persist else (),
-        lasts=(file.model_copy(update={"expect": line}),) if params.persist else (),
         risk=risk,
-        summary=f"{params.key} {old} -> {value} {where}{f', also after a reboot ({path})' if params.persist else ''}",
+        summary=f"{key} {old} -> {value} {where}",
         title=title,
         does=does,
         impact=impact,
-        not_fixed="; ".join(_describe_limits(params, space, old, owner)),
-        keep="" if params.persist else _describe_keeping(f"{params.key}={value}", space, owner),
-        undo=_describe_undo(params, (value, old), where, sockets, owner),
+        not_fixed="; ".join(_list_limits(key, old, value)),
+        undo=_describe_undo(key, (value, old), where, sockets, owner),
+    )
+    if not params.persist:
+        return runtime.model_copy(update={"keep": describe_reset(key, value, space, owner, snapshot)})
+    file = plan_drop_in(key, value, snapshot)
+    if isinstance(file, Refused):
+        return file
+    return _persist_only(runtime, file, key, value) if old == value else _add_file(runtime, file)
+
+
+def _add_file(runtime: Plan, file: DropIn) -> Plan:
+    """The file is written after the confirmation, so a host that the value cuts off comes back without it."""
+    assert runtime.undo is not None
+    undone = f"{runtime.undo.summary}, and {file.path} is {'removed' if file.is_new else 'restored'}"
+    return runtime.model_copy(
+        update={
+            "precondition": (*runtime.precondition, file.before),
+            "inverse": (*runtime.inverse, file.restore),
+            "lasting": (file.write,),
+            "lasts": (file.after,),
+            "summary": f"{runtime.summary}, also after a reboot ({file.path})",
+            "not_fixed": "; ".join(filter(None, (runtime.not_fixed, file.caveat))),
+            "undo": runtime.undo.model_copy(update={"summary": undone}),
+        }
+    )
+
+
+def _persist_only(runtime: Plan, file: DropIn, key: str, value: str) -> Plan:
+    """The value is already active, usually from an earlier fix, so writing the file is the whole change."""
+    setting = f"{key.rpartition('.')[2]} {value}"
+    return Plan(
+        steps=(file.write,),
+        told=(f"Writes {key} = {value} to {file.path}.",),
+        precondition=(*runtime.precondition, file.before),
+        inverse=(file.restore,),
+        verify=(*runtime.precondition, file.after),
+        risk=runtime.risk,
+        summary=f"{key} stays {value} after a reboot ({file.path})",
+        title=f"persist {setting}",
+        does="The current value survives a reboot.",
+        impact="nothing changes until the next reboot",
+        not_fixed=file.caveat,
+        undo=Undo(
+            summary=f"{file.path} is {'removed' if file.is_new else 'restored'}",
+            title=f"stop persisting {setting}",
+            does="The current value stays active until the next reboot.",
+            impact="the value is reset at the next reboot",
+        ),
     )
 
 
@@ -215,45 +252,28 @@ def _describe(key: str, old: str, new: str, sockets: SockstatFacts | None, owner
     return describe_setting(Setting(key, old, new, owner, (parse_numbers(old), parse_numbers(new)), page))
 
 
-def _describe_undo(
-    params: SysctlSet, values: tuple[str, str], where: str, sockets: SockstatFacts | None, owner: str
-) -> Undo:
+def _describe_undo(key: str, values: tuple[str, str], where: str, sockets: SockstatFacts | None, owner: str) -> Undo:
     old, new = values
-    risk, impact = describe_effect(params.key, old, new, sockets)
-    title, does = _describe(params.key, old, new, sockets, owner)
-    file = f", and {DROP_IN.format(params.key)} is removed" if params.persist else ""
+    risk, impact = describe_effect(key, old, new, sockets)
+    title, does = _describe(key, old, new, sockets, owner)
     return Undo(
-        summary=f"{params.key} {old} -> {new} {where}{file}",
+        summary=f"{key} {old} -> {new} {where}",
         title=title,
         does=does,
         impact=impact,
-        not_fixed="; ".join(_list_texts(TAKES_EFFECT_LATER, params.key)),
+        not_fixed="; ".join(_list_texts(TAKES_EFFECT_LATER, key)),
         risk=risk,
     )
 
 
-def _describe_limits(params: SysctlSet, space: Namespace, old: str, owner: str) -> list[str]:
-    words = _list_texts((*TAKES_EFFECT_LATER, *NOT_FIXED), params.key)
-    if params.key == SOMAXCONN and int(params.value) > int(old):
-        words.append("servers that are already listening keep their current backlog until they are restarted")
-    if params.persist:
-        return [*words, "a file that is read later (/etc/sysctl.conf, 99-*.conf) still wins at the next boot"]
-    return [*words, "lost after a reboot" if space.host else f"lost when {owner} is replaced"]
+def _list_limits(key: str, old: str, new: str) -> list[str]:
+    if key == SOMAXCONN and int(new) > int(old):
+        return ["servers that are already listening keep their current backlog until they are restarted"]
+    return _list_texts((*TAKES_EFFECT_LATER, *NOT_FIXED), key)
 
 
 def _list_texts(table: tuple[tuple[str, str], ...], key: str) -> list[str]:
     return [text for pattern, text in table if fnmatchcase(key, pattern)]
-
-
-def _describe_keeping(setting: str, space: Namespace, owner: str) -> str:
-    """How to make the value persistent. In another namespace, its owner has to set it at every start."""
-    if space.host:
-        return f"Add {setting} to a file in /etc/sysctl.d."
-    if space.pod:
-        return f"Set {setting} in the pod's securityContext.sysctls."
-    if space.container:
-        return f"Start the container with --sysctl {setting}."
-    return f"Set {setting} where {owner} is started."
 
 
 def judge_undo(params: SysctlSet, done: Plan) -> Refused | None:
@@ -271,6 +291,7 @@ ACTION = Action(
     plan=plan,
     judge_undo=judge_undo,
     may_read=("sockstat", "rp_filter", "forwarding"),
+    reads_late=("sysctl_boot",),
     judge_params=judge_setting,
     judge_offer=judge_offered_setting,
     guide=Guide(

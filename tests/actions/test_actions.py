@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from bot import actions, probes
-from bot.actions import ipvs_prune, module_load, process_realtime, sysctl_set
+from bot.actions import _sysctl_persist, ipvs_prune, module_load, process_realtime
 from bot.actions._common import name_owner
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan, Undo
@@ -511,9 +511,9 @@ def test_a_file_that_somebody_else_wrote_stays(
 
     if before is not None:
         file.write_text(f"{before}\n")
-    assert run(sysctl_set.WRITE_FILE) == (int(written != "a = 8"), written)
-    assert run(sysctl_set.REMOVE_FILE) == (0, removed)
-    assert run(sysctl_set.REMOVE_FILE) == (0, removed)
+    assert run(_sysctl_persist.WRITE_FILE) == (int(written != "a = 8"), written)
+    assert run(_sysctl_persist.REMOVE_FILE) == (0, removed)
+    assert run(_sysctl_persist.REMOVE_FILE) == (0, removed)
 
 
 UNDONE = files_with("inverse")

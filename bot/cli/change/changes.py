@@ -35,6 +35,7 @@ from bot.cli.views.change import STYLES
 from bot.core.change.approval import ChangeRecord, ChangeState, Decision, Declined, approve_change, is_under_way
 from bot.core.change.policy import Policy
 from bot.core.change.sequence import whole_risk
+from bot.core.change.wording import describe_keeping
 from bot.core.hosts.host import Host
 from bot.core.people import Standing
 from bot.core.text import sanitize_text
@@ -303,6 +304,8 @@ def _report_result(
         out.print(line)
         if record.effect_note:
             out.print(indent_lines(Text(view.describe_effect(record))))
+        if record.state is ChangeState.DONE and (keep := describe_keeping(record.change)):
+            out.print(indent_lines(Text(f"not persistent: {sanitize_text(keep, 600)}")))
         if record.state is ChangeState.PENDING and not refused:
             out.print(
                 Text(f"  needs {record.approval}, {len(record.votes)} so far: netdiag approve {record.change.id}")

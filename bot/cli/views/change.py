@@ -143,7 +143,7 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
         ("undo", f"{undo}; {alone}" if undo else "none: this cannot be undone"),
         ("if one fails", describe_failure(change)),
         ("does not fix", list_steps(change)[-1].plan.not_fixed),
-        ("to keep it", describe_keeping(change)),
+        ("not persistent", describe_keeping(change)),
         ("proof", describe_proof(change)),
         ("then", describe_others(change)),
         ("step", format_step(change).removeprefix("step ")),

@@ -240,6 +240,7 @@ def proposal_lines(proposal: Proposal, approvers: str = "") -> Iterator[Renderab
     told = (
         ("", f"{proposal.risk} risk: {proposal.impact}; {undo}"),
         ("does not fix: ", proposal.not_fixed),
+        ("not persistent: ", proposal.keep),
         ("then: ", "" if proposal.following else proposal.next_step),
         ("approved by ", ", ".join(proposal.approved_by)),
     )

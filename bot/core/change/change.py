@@ -113,7 +113,7 @@ class Plan(_Value):
     told: tuple[str, ...] = _later(())
     """One sentence for each of `steps`, where the commands are too long to read on a phone."""
     keep: str = _later()
-    """How people make it last, if it does not: "Set net.core.somaxconn in the pod's securityContext."."""
+    """Why it is not persistent, or how to make it so: "/etc/sysctl.conf:12 sets 128 at boot."."""
 
 
 class FollowUp(_Value):

@@ -275,6 +275,8 @@ def _render_example(example: PlannedExample) -> Iterator[str]:
     yield f"impact: {format_prose(plan.impact)}"
     if plan.not_fixed:
         yield f"does not fix: {format_prose(plan.not_fixed)}"
+    if plan.keep:
+        yield f"not persistent: {format_prose(plan.keep)}"
     yield f"example: {format_code(' '.join(plan.steps[0]))} (from the test case {format_code(example.case)})"
 
 

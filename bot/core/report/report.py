@@ -142,6 +142,8 @@ class Proposal(_Value):
     """What the playbook says about this fix."""
     impact: str = ""
     not_fixed: str = ""
+    keep: str = ""
+    """Why it is not persistent, or how to make it so: "/etc/sysctl.conf:12 sets 128 at boot."."""
     step: int = 0
     """Which step of the fix this is, if it has several; otherwise 0."""
     steps: int = 0

@@ -25,6 +25,7 @@ from bot.core.change.sequence import excludes, is_reversible, list_commands, lis
 from bot.core.change.wording import (
     describe_gain,
     describe_impact,
+    describe_keeping,
     describe_next_step,
     describe_steps,
     format_step,
@@ -335,6 +336,7 @@ def _proposal_of_change(change: Change, *, approval: str = "", refused: str | No
         following=tuple(then.title or then.action for then in list_expected_steps(change.then)),
         impact=describe_impact(change),
         not_fixed=plans[-1].not_fixed,
+        keep=describe_keeping(change),
         next_step=describe_next_step(change.then.title or change.then.action, change.then.say) if change.then else "",
         approval=approval,
         expires=None if refused else change.expires,

@@ -171,7 +171,7 @@ cards:
       *Low risk: *no traffic is interrupted.
       *Undo: *set 128 again. It happens by itself if netdiag cannot log in for 20 seconds.
       *Does not fix: *shop keeps 128 until it is reloaded, which is step 2; lost when the pod is replaced.
-      *To keep it: *set net.core.somaxconn in the pod's securityContext.
+      *Not persistent: *set net.core.somaxconn in the pod's securityContext.
       [Commands and checks] [⋮ Approve with a reason…]
       [Approve (Run this now? node-3: raise the queue limit of shop. Low risk: no traffic is interrupted. It can be undone.)] [Deny…]
   several steps with one approval:
@@ -190,7 +190,7 @@ cards:
       *If a step fails: *the steps before it are undone, the last one first.
       *Undo: *set 128 again, then reload shop. A step is undone by itself if netdiag cannot log in for 20 seconds.
       *Does not fix: *settings that the service only reads when it starts.
-      *To keep it: *Set net.core.somaxconn in the pod's securityContext.
+      *Not persistent: *Set net.core.somaxconn in the pod's securityContext.
       [Commands and checks] [⋮ Approve with a reason…]
       [Approve (Approve this? node-3: raise the queue limit of shop, then reload shop. Medium risk: no traffic is interrupted; connections stay. It can be undone.)] [Deny…]
   what was done may stay:
@@ -208,7 +208,7 @@ cards:
       *If a step fails: *the steps before it stay.
       *Undo: *set 128 again, then reload shop. A step is undone by itself if netdiag cannot log in for 20 seconds.
       *Does not fix: *settings that the service only reads when it starts.
-      *To keep it: *Set net.core.somaxconn in the pod's securityContext.
+      *Not persistent: *Set net.core.somaxconn in the pod's securityContext.
       [Commands and checks] [⋮ Approve with a reason…]
       [Approve (Approve this? node-3: raise the queue limit of shop, then reload shop. Medium risk: no traffic is interrupted; connections stay. It can be undone.)] [Deny…]
   one of two approved:
@@ -379,7 +379,7 @@ cards:
       node-3 fixed: shop accepts every connection again. Nothing more to do now.
       # node-3 fixed: shop accepts every connection again
       *Dropped: *none. It was about 500 connections a second.
-      *To keep it: *set net.core.somaxconn in the pod's securityContext.
+      *Not persistent: *set net.core.somaxconn in the pod's securityContext.
       [Commands and checks] [⋮ Ask to undo this… (Ask to undo it? This asks for approval to set 128 again.)]
       (Asked by dave. Approved by bob.)
     note: |
@@ -393,7 +393,7 @@ cards:
       # node-3: step 1 of 2 done, not fixed yet
       *Now: *shop keeps 128 until it is reloaded. Dropped: still about 240 connections a second.
       *Next: *step 2 of 2, reload shop. It has a card of its own below.
-      *To keep it: *set net.core.somaxconn in the pod's securityContext.
+      *Not persistent: *set net.core.somaxconn in the pod's securityContext.
       [Commands and checks] [⋮ Ask to undo this… (Ask to undo it? This asks for approval to set 128 again.)]
       (Asked by dave. Approved by bob.)
   the second step is next:
@@ -472,7 +472,7 @@ cards:
       node-3: step 1 of 2 done, it is fixed now.
       # node-3: step 1 of 2 done, it is fixed now
       *Now: *shop accepts every connection again.
-      *To keep it: *set net.core.somaxconn in the pod's securityContext.
+      *Not persistent: *set net.core.somaxconn in the pod's securityContext.
       [Commands and checks] [⋮ Ask to undo this… (Ask to undo it? This asks for approval to set 128 again.)]
       (Asked by dave. Approved by bob.)
   persists:
@@ -494,7 +494,7 @@ cards:
       node-3 fixed: shop accepts every connection again. Nothing more to do now.
       # node-3 fixed: shop accepts every connection again
       *Now: *the finding is gone.
-      *To keep it: *set net.core.somaxconn in the pod's securityContext.
+      *Not persistent: *set net.core.somaxconn in the pod's securityContext.
       [Commands and checks] [⋮ Ask to undo this… (Ask to undo it? This asks for approval to set 128 again.)]
       (Asked by dave. Approved by bob.)
     note: |
@@ -664,7 +664,7 @@ cards:
       *Low risk: *no open connection is interrupted.
       *Undo: *remember ended TCP connections longer again. It happens by itself if netdiag cannot log in for 20 seconds.
       *Does not fix: *lost after a reboot.
-      *To keep it: *run this at each boot: ipvsadm --set 900 30 300.
+      *Not persistent: *run this at each boot: ipvsadm --set 900 30 300.
       *Proof: *it is read back; whether it helps is not measured.
       [Commands and checks] [⋮ Approve with a reason…]
       [Approve (Run this now? node-3: forget ended TCP connections sooner. Low risk: no open connection is interrupted. It can be undone.)] [Deny…]
@@ -681,7 +681,7 @@ cards:
       # node-3: done, as asked
       IPVS remembers ended TCP connections for 30 seconds instead of 120.
       *Proof: *It was read back. Whether it helps was not measured.
-      *To keep it: *run this at each boot: ipvsadm --set 900 30 300.
+      *Not persistent: *run this at each boot: ipvsadm --set 900 30 300.
       [Commands and checks] [⋮ Ask to undo this… (Ask to undo it? This asks for approval to remember ended TCP connections longer again.)]
       (Asked by alice. Approved by bob.)
     note: |
@@ -689,7 +689,7 @@ cards:
       @U0ALICE *node-3: done, as asked.* It was read back.
       IPVS remembers ended TCP connections for 30 seconds instead of 120.
       *Proof: *It was read back. Whether it helps was not measured.
-      *To keep it: *run this at each boot: ipvsadm --set 900 30 300.
+      *Not persistent: *run this at each boot: ipvsadm --set 900 30 300.
 
   on several hosts:
     change: fleet

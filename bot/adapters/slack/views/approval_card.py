@@ -152,7 +152,7 @@ def _consequences(change: Change) -> Iterator[Element]:
         ("If a step fails", describe_failure(change)),
         ("Undo", f"{end_sentence(undo)} {alone} by itself if netdiag {locked_out}" if undo else "none"),
         ("Does not fix", list_steps(change)[-1].plan.not_fixed),
-        ("To keep it", describe_keeping(change)),
+        ("Not persistent", describe_keeping(change)),
         ("Proof", describe_proof(change)),
         ("Then", describe_others(change) or _describe_next(change)),
     )

@@ -99,7 +99,7 @@ WORDINGS: Mapping[str, Wording] = {
     "done": Wording(("{host}: fix done, checking whether it helps",), (("", "{does}."),)),
     "resolved": Wording(
         ("{host} fixed: {relief}", "{host} fixed"),
-        (("To keep it", "{keep}."), _NEXT_HOSTS),
+        (("Not persistent", "{keep}."), _NEXT_HOSTS),
         "Nothing more to do now.",
         _ASKER,
         measured=True,
@@ -109,14 +109,14 @@ WORDINGS: Mapping[str, Wording] = {
         (
             ("Now", "{note}."),
             ("Next", "{next_title}. It has a card of its own below."),
-            ("To keep it", "{keep}."),
+            ("Not persistent", "{keep}."),
             _SPARED,
         ),
         "The next step waits for approval.",
     ),
     "fixed-since": Wording(
         ("{host}: {step} done, it is fixed now", "{host}: fixed now"),
-        (("Now", "{relief}."), ("To keep it", "{keep}.")),
+        (("Now", "{relief}."), ("Not persistent", "{keep}.")),
     ),
     "persists": Wording(
         ("{host}: fix done, but it did not help",), (("", "{outcome}."), _SPARED), "", _ASKER, again=True
@@ -131,7 +131,7 @@ WORDINGS: Mapping[str, Wording] = {
             ("", "{does}."),
             ("Proof", "It was read back. Whether it helps was not measured."),
             _UNFINISHED,
-            ("To keep it", "{keep}."),
+            ("Not persistent", "{keep}."),
             _NEXT_HOSTS,
         ),
         "It was read back.",

@@ -228,7 +228,7 @@ def _plan_lines(change: Mapping[str, Any]) -> Iterator[Element]:
             ("Change", plan["summary"]),
             (f"{plan['risk'].capitalize()} risk", plan["impact"]),
             ("Does not fix", plan["not_fixed"]),
-            ("To keep it", plan.get("keep")),
+            ("Not persistent", plan.get("keep")),
             *_left_over(plan, _SHOWN_OF_PLAN),
         )
     )

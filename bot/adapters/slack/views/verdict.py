@@ -97,7 +97,7 @@ def _cured_blocks(cured: Sequence[_Told], left: int) -> tuple[str, str, list[Blo
     head = f"{names}{fixed}: {cause.relief}" if cause.relief else f"{names}{fixed}"
     was = text_line(text_run("Before: ", bold=True), text_run(f"{cause.harm}."))
     lines = [was, text_line(text_run(step.said))] if step.said else [was]
-    lines += [text_line(text_run("To keep it: ", bold=True), text_run(step.keep))] if step.keep else []
+    lines += [text_line(text_run("Not persistent: ", bold=True), text_run(step.keep))] if step.keep else []
     blocks = [rich_text_block(*lines)]
     if others:
         blocks.append(_cause_list("Also over", others, several=True))

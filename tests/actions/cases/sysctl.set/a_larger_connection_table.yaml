@@ -5,8 +5,8 @@ card: |
   - Change: net.netfilter.nf_conntrack_max 262144 -> 524288 on the host
   - Risk: low
   - Impact: no traffic is interrupted; 524,288 conntrack entries can take 167 MB of this machine's 8.6 GB
-  - Does not fix: whatever is filling the table; with the same buckets, lookups get slower; lost after a reboot
-  - To keep it: Add net.netfilter.nf_conntrack_max=524288 to a file in /etc/sysctl.d.
+  - Does not fix: whatever is filling the table; with the same buckets, lookups get slower
+  - To keep it: The value is lost at the next reboot. To keep it, request the change with persist=true.
   Undo: lower nf_conntrack_max 524288 → 262144
   The conntrack table can hold up to 262,144 entries.
   - Change: net.netfilter.nf_conntrack_max 524288 -> 262144 on the host

@@ -5,8 +5,7 @@ card: |
   - Change: net.ipv4.conf.cni0.forwarding 0 -> 1 on the host
   - Risk: medium
   - Impact: they can reach all of the host's networks, as far as its firewall allows
-  - Does not fix: lost after a reboot
-  - To keep it: Add net.ipv4.conf.cni0.forwarding=1 to a file in /etc/sysctl.d.
+  - To keep it: The value is lost at the next reboot. To keep it, request the change with persist=true.
   Undo: set forwarding 1 → 0 on cni0
   Packets that arrive on cni0 are no longer forwarded.
   - Change: net.ipv4.conf.cni0.forwarding 1 -> 0 on the host

@@ -6,8 +6,8 @@ card: |
   - Change: net.core.somaxconn 128 -> 4096 in shop (net:[4026532414])
   - Risk: low
   - Impact: no traffic is interrupted
-  - Does not fix: servers that are already listening keep their current backlog until they are restarted; lost when shop is replaced
-  - To keep it: Set net.core.somaxconn=4096 where shop is started.
+  - Does not fix: servers that are already listening keep their current backlog until they are restarted
+  - To keep it: The value is lost when shop is replaced. Set net.core.somaxconn=4096 where shop is started.
   Undo: lower somaxconn 4096 → 128 in shop
   Caps the backlog of new listeners at 128. Servers that are already listening keep their longer queue until their next restart.
   - Change: net.core.somaxconn 4096 -> 128 in shop (net:[4026532414])

@@ -7,8 +7,8 @@ card: |
   - Change: net.netfilter.nf_conntrack_tcp_be_liberal 0 -> 1 on the host
   - Risk: medium
   - Impact: no traffic is interrupted
-  - Does not fix: out-of-window resets still bypass NAT; lost after a reboot
-  - To keep it: Add net.netfilter.nf_conntrack_tcp_be_liberal=1 to a file in /etc/sysctl.d.
+  - Does not fix: out-of-window resets still bypass NAT
+  - To keep it: The value is lost at the next reboot. To keep it, request the change with persist=true.
   Undo: set nf_conntrack_tcp_be_liberal 1 → 0
   Out-of-window packets are marked INVALID and bypass NAT.
   - Change: net.netfilter.nf_conntrack_tcp_be_liberal 1 -> 0 on the host

@@ -6,8 +6,7 @@ card: |
   - Change: net.ipv4.tcp_max_tw_buckets 262144 -> 300000 on the host
   - Risk: low
   - Impact: no traffic is interrupted; 300,000 connections in TIME_WAIT can take 76 MB of this machine's 8.6 GB
-  - Does not fix: lost after a reboot
-  - To keep it: Add net.ipv4.tcp_max_tw_buckets=300000 to a file in /etc/sysctl.d.
+  - To keep it: The value is lost at the next reboot. To keep it, request the change with persist=true.
   Undo: lower tcp_max_tw_buckets 300000 → 262144
   Allows up to 262,144 connections in TIME_WAIT.
   - Change: net.ipv4.tcp_max_tw_buckets 300000 -> 262144 on the host

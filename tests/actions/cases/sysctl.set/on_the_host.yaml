@@ -5,8 +5,8 @@ card: |
   - Change: net.core.somaxconn 4096 -> 8192 on the host
   - Risk: low
   - Impact: no traffic is interrupted
-  - Does not fix: servers that are already listening keep their current backlog until they are restarted; lost after a reboot
-  - To keep it: Add net.core.somaxconn=8192 to a file in /etc/sysctl.d.
+  - Does not fix: servers that are already listening keep their current backlog until they are restarted
+  - To keep it: The value is lost at the next reboot. To keep it, request the change with persist=true.
   Undo: lower somaxconn 8192 → 4096
   Caps the backlog of new listeners at 4,096. Servers that are already listening keep their longer queue until their next restart.
   - Change: net.core.somaxconn 8192 -> 4096 on the host

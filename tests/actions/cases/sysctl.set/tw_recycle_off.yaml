@@ -7,8 +7,7 @@ card: |
   - Change: net.ipv4.tcp_tw_recycle 1 -> 0 on the host
   - Risk: low
   - Impact: no traffic is interrupted; TIME_WAIT lasts a minute again
-  - Does not fix: lost after a reboot
-  - To keep it: Add net.ipv4.tcp_tw_recycle=0 to a file in /etc/sysctl.d.
+  - To keep it: The value is lost at the next reboot. To keep it, request the change with persist=true.
   Undo: set tcp_tw_recycle 0 → 1
   Connections leave TIME_WAIT sooner.
   - Change: net.ipv4.tcp_tw_recycle 0 -> 1 on the host

@@ -1,0 +1,61 @@
+"""Works out which line sets a sysctl at boot, and whether a file of netdiag's would win against it."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from fnmatch import fnmatchcase
+
+from bot.probes.sysctl_boot import MODULES, Assignment, SysctlBootFacts, SysctlFile
+
+
+@dataclass(frozen=True, slots=True)
+class Source:
+    """The line that decides the value of a key."""
+
+    file: str
+    line: int
+    value: str
+
+    def __str__(self) -> str:
+        return f"{self.file}:{self.line} sets {self.value}"
+
+
+def find_boot_source(boot: SysctlBootFacts, key: str) -> Source | None:
+    """The line whose value the key has after a reboot. None if no file sets it."""
+    if find_late_module(boot, key):
+        return _find_last([boot.ufw], key)
+    files = boot.drop_ins if boot.systemd else [*boot.drop_ins, boot.sysctl_conf]
+    return _find_last([boot.ufw], key) or _find_last(files, key)
+
+
+def find_reload_source(boot: SysctlBootFacts, key: str) -> Source | None:
+    """The line that `sysctl -p` and `sysctl --system` apply last, even where systemd does not."""
+    return _find_last([boot.sysctl_conf], key)
+
+
+def find_late_module(boot: SysctlBootFacts, key: str) -> str:
+    """The module that creates the key, if it is not loaded in time for sysctl.d. Otherwise ""."""
+    return next((name for prefix, name in MODULES.items() if key.startswith(prefix) and name in boot.late_modules), "")
+
+
+def add_drop_in(boot: SysctlBootFacts, path: str, key: str, value: str) -> SysctlBootFacts:
+    """The configuration as it would be with this file in /etc/sysctl.d."""
+    assignment = Assignment(line=1, key=key.replace(".", "/"), value=value)
+    added = SysctlFile(path=path, target=path, assignments=[assignment], lines=1)
+    files = {file.path.rpartition("/")[2]: file for file in (*boot.drop_ins, added)}
+    return boot.model_copy(update={"drop_ins": [files[name] for name in sorted(files)]})
+
+
+def _find_last(files: Sequence[SysctlFile | None], key: str) -> Source | None:
+    """The last line that names the key wins. A glob counts only if no line names it (sysctl.d(5))."""
+    path = key.replace(".", "/")
+    matches = [(file, one) for file in files if file for one in file.assignments if _matches(path, one.key)]
+    exact = [(file, one) for file, one in matches if one.key == path]
+    if not matches:
+        return None
+    file, last = (exact or matches)[-1]
+    return None if last.value is None else Source(file.target, last.line, last.value)
+
+
+def _matches(path: str, glob: str) -> bool:
+    parts, patterns = path.split("/"), glob.split("/")
+    return len(parts) == len(patterns) and all(map(fnmatchcase, parts, patterns))

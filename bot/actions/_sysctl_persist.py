@@ -1,0 +1,102 @@
+"""Plans the file that makes a sysctl persistent, and says what happens at boot to a value that is not."""
+
+from dataclasses import dataclass
+
+from bot.actions._common import require_facts
+from bot.actions._sysctl_boot import add_drop_in, find_boot_source, find_late_module, find_reload_source
+from bot.core.change.action import Refused
+from bot.core.change.change import Argv, HostCheck
+from bot.core.visit.snapshot import Snapshot
+from bot.probes.netns import Namespace
+from bot.probes.sysctl_boot import SysctlBootFacts
+
+DROP_IN = "/etc/sysctl.d/zz-netdiag-{}.conf"
+"""The name sorts after every numbered file, including 99-sysctl.conf, the usual symlink to /etc/sysctl.conf."""
+
+WRITE_FILE = """[ -e "$1" ] || printf '%s\\n' "$2" >"$1"; [ "$(cat "$1")" = "$2" ]"""
+"""sh: writes line $2 to file $1. Fails if somebody else has written the file meanwhile."""
+REMOVE_FILE = """[ "$(cat "$1" 2>/dev/null)" != "$2" ] || rm -f "$1\""""
+"""sh: removes file $1 if it has only line $2. It may never have been written, or be somebody else's by now."""
+REPLACE_FILE = """[ "$(cat "$1")" != "$3" ] || printf '%s\\n' "$2" >"$1"; [ "$(cat "$1")" = "$2" ]"""
+"""sh: replaces line $3, the whole of file $1, with line $2. Fails if somebody else has changed the file meanwhile."""
+READ_FILE = 'if [ -e "$1" ]; then cat "$1"; else echo absent; fi'
+
+
+@dataclass(frozen=True, slots=True)
+class DropIn:
+    """The commands and checks for netdiag's file. `caveat` names a line that would still reset the value."""
+
+    path: str
+    write: Argv
+    restore: Argv
+    before: HostCheck
+    after: HostCheck
+    is_new: bool
+    caveat: str
+
+
+def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
+    """Plan the file, or refuse if the value would not survive a reboot with it."""
+    boot = require_facts(snapshot, "sysctl_boot", SysctlBootFacts)
+    if isinstance(boot, Refused):
+        return boot
+    path, line = DROP_IN.format(key), f"{key} = {value}"
+    if obstacle := _find_obstacle(boot, path, key, value):
+        return Refused(f"{key} cannot be made persistent: {obstacle}")
+    old = next((f"{key} = {file.assignments[0].value}" for file in boot.drop_ins if file.path == path), "")
+    read = HostCheck(about=path, argv=("sh", "-c", READ_FILE, "sh", path), expect=old or "absent")
+    reload = find_reload_source(boot, key)
+    return DropIn(
+        path=path,
+        write=("sh", "-c", REPLACE_FILE, "sh", path, line, old) if old else ("sh", "-c", WRITE_FILE, "sh", path, line),
+        restore=(
+            ("sh", "-c", REPLACE_FILE, "sh", path, old, line) if old else ("sh", "-c", REMOVE_FILE, "sh", path, line)
+        ),
+        before=read,
+        after=read.model_copy(update={"expect": line}),
+        is_new=not old,
+        caveat=f"{reload} if someone runs `sysctl -p` or `sysctl --system`" if reload and reload.value != value else "",
+    )
+
+
+def _find_obstacle(boot: SysctlBootFacts, path: str, key: str, value: str) -> str:
+    if not boot.writable:
+        return "/etc/sysctl.d is missing or read-only"
+    own = next((file for file in boot.drop_ins if file.path == path), None)
+    if own and (own.lines != 1 or [one.key for one in own.assignments if one.value] != [key.replace(".", "/")]):
+        return f"{path} has been edited. Set the value there, or remove the file"
+    if module := find_late_module(boot, key):
+        return f"it does not exist at boot until {module} is loaded. Add {module} to /etc/modules-load.d first"
+    winner = find_boot_source(add_drop_in(boot, path, key, value), key)
+    if winner and winner.value != value:
+        return f"{winner} at boot, and would override {path}. Change that line instead"
+    return ""
+
+
+def is_set_at_boot(key: str, value: str, snapshot: Snapshot) -> bool:
+    """Whether the host is known to come back from a reboot with this value."""
+    boot = snapshot.facts("sysctl_boot")
+    source = find_boot_source(boot, key) if isinstance(boot, SysctlBootFacts) else None
+    return source is not None and source.value == value
+
+
+def describe_reset(key: str, value: str, space: Namespace, owner: str, snapshot: Snapshot) -> str:
+    """What resets a value that is not persistent. Empty if the host sets the same value at boot."""
+    setting, boot = f"{key}={value}", snapshot.facts("sysctl_boot")
+    if not space.host:
+        return f"The value is lost when {owner} is replaced. {_advise_owner(setting, space, owner)}"
+    if not isinstance(boot, SysctlBootFacts):
+        return "The value is lost at the next reboot. To keep it, request the change with persist=true."
+    if source := find_boot_source(boot, key):
+        return "" if source.value == value else f"{source} at boot."
+    if module := find_late_module(boot, key):
+        return f"To keep it, add {module} to /etc/modules-load.d and {setting} to /etc/sysctl.d."
+    return "No sysctl file sets it at boot. To keep it, request the change with persist=true."
+
+
+def _advise_owner(setting: str, space: Namespace, owner: str) -> str:
+    if space.pod:
+        return f"Set {setting} in the pod's securityContext.sysctls."
+    if space.container:
+        return f"Start the container with --sysctl {setting}."
+    return f"Set {setting} where {owner} is started."

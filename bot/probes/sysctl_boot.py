@@ -1,0 +1,150 @@
+"""Reads the configuration files that set network sysctls at boot.
+
+No playbook needs it: it is read when a change of a sysctl is about to be proposed.
+"""
+
+import re
+from collections.abc import Sequence
+
+from bot.core.text import sanitize_text
+from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Probe, Reading
+from bot.probes._text import require_tools
+from bot.probes.sysctl_net import KEYS
+
+DIRECTORIES = ("/etc/sysctl.d", "/run/sysctl.d", "/usr/local/lib/sysctl.d", "/usr/lib/sysctl.d", "/lib/sysctl.d")
+"""In order of precedence: a file masks the files of the same name in later directories."""
+MODULES = {"net.netfilter.": "nf_conntrack", "net.ipv4.vs.": "ip_vs"}
+"""The kernel modules that create the keys with these prefixes."""
+
+
+class Assignment(Facts):
+    """One line of a file."""
+
+    line: int
+    """Its number, counted from 1."""
+    key: str
+    """The key as a path below /proc/sys, such as "net/core/somaxconn". It may be a glob."""
+    value: str | None
+    """With single spaces. Null for a line that only excludes the key from globs."""
+
+
+class SysctlFile(Facts):
+    """One configuration file."""
+
+    path: str
+    """Where it was found."""
+    target: str
+    """The file to edit: the target of a symlink, otherwise the path itself."""
+    assignments: list[Assignment]
+    """Its lines that may concern a setting that netdiag reads."""
+    lines: int
+    """The number of its lines that are not empty, including comments."""
+
+
+class SysctlBootFacts(Facts):
+    """The sysctl configuration that is applied at boot."""
+
+    systemd: bool
+    """Whether systemd-sysctl applies it. It reads /etc/sysctl.conf only through a symlink in sysctl.d."""
+    drop_ins: list[SysctlFile]
+    """The files in the sysctl.d directories that are not masked, in the order in which they are applied."""
+    sysctl_conf: SysctlFile | None
+    """/etc/sysctl.conf, if it exists. `sysctl --system` applies it after the drop-ins."""
+    ufw: SysctlFile | None
+    """The file that ufw applies when it starts, if ufw is enabled."""
+    writable: bool
+    """Whether a file can be created in /etc/sysctl.d."""
+    late_modules: list[str]
+    """Which of nf_conntrack and ip_vs are loadable modules that modules-load.d does not name. Their keys do not exist
+    yet when the files are applied."""
+
+
+# Other lines stay on the host: some sysctls are secrets (tcp_fastopen_key, stable_secret).
+_NAMES = "|".join(sorted({key.rpartition(".")[2] for key in KEYS}))
+
+SCRIPT = (
+    require_tools("grep", "readlink")
+    + f"names='{_NAMES}' directories='{' '.join(DIRECTORIES)}' modules='{' '.join(MODULES.values())}'\n"
+    + r"""
+show() { # role, file
+  [ -e "$2" ] && [ ! -d "$2" ] || return 0
+  [ -r "$2" ] || { echo "$2: permission denied" >&2; exit 1; }
+  printf '%s %s\n' "$1" "$2"
+  [ ! -L "$2" ] || printf 'target %s\n' "$(readlink -f "$2")"
+  [ ! -f "$2" ] || { echo "lines $(grep -ac . "$2")"; grep -anE "^[^#;=]*($names|[*?[])" "$2"; }
+}
+for directory in $directories; do for file in "$directory"/*.conf; do show drop-in "$file"; done; done
+show conf /etc/sysctl.conf
+"""
+    + r"""
+if grep -sqiE "^ENABLED=[\"']?yes" /etc/ufw/ufw.conf; then
+  file=$(grep -s '^IPT_SYSCTL=' /etc/default/ufw); file=${file##*IPT_SYSCTL=}; file=${file#[\"\']}
+  show ufw "${file%%[\"\' ]*}"
+fi
+for module in $modules; do
+  [ ! -e "/sys/module/$module/initstate" ] || grep -sqE "^[[:space:]]*$module(_ipv4)?([[:space:]]|\$)" /etc/modules \
+    /etc/modules-load.d/*.conf /usr/lib/modules-load.d/*.conf || echo "late $module"
+done
+[ ! -d /run/systemd/system ] || echo systemd
+[ ! -w /etc/sysctl.d ] || echo writable
+echo end
+"""
+)
+
+_FILE = re.compile(
+    r"^(drop-in|conf|ufw) (.+)\n(?:target (.*)\n)?(?:lines (\d{1,9})\n)?((?:\d{1,9}:.*\n)*)", re.MULTILINE
+)
+_SWAP_SEPARATORS = str.maketrans("./", "/.")
+
+
+def _parse_assignment(row: str) -> Assignment | None:
+    number, _, text = row.partition(":")
+    name, equals, value = (part.strip() for part in text.partition("="))
+    if not equals and not name.startswith("-"):
+        return None
+    key = name.removeprefix("-").strip()
+    # If the first separator is a dot, a slash stands for a dot in a name: net.ipv4.conf.eth0/100.rp_filter.
+    path = key.translate(_SWAP_SEPARATORS) if re.match(r"[^/]*\.", key) else key
+    return Assignment(
+        line=int(number),
+        key=sanitize_text("/".join(filter(None, path.split("/")))),
+        value=sanitize_text(" ".join(value.split())) if equals else None,
+    )
+
+
+def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> SysctlBootFacts:
+    """Parse the files, each with its numbered lines, and the flags after them. Raises ParseError."""
+    text = readings[-1].text
+    flags = _FILE.sub("", text).splitlines()
+    if flags[-1:] != ["end"]:
+        raise ParseError(f"expected the sysctl files and `end`, got {text[-60:]!r}")
+    drop_ins: dict[str, SysctlFile] = {}
+    others: dict[str, SysctlFile] = {}
+    for role, path, target, lines, rows in _FILE.findall(text):
+        file = SysctlFile(
+            path=sanitize_text(path),
+            target=sanitize_text(target or path),
+            assignments=[found for row in rows.split("\n")[:-1] if (found := _parse_assignment(row))],
+            lines=int(lines or 0),
+        )
+        if role == "drop-in":
+            drop_ins.setdefault(path.rpartition("/")[2], file)
+        else:
+            others[role] = file
+    return SysctlBootFacts(
+        systemd="systemd" in flags,
+        drop_ins=[drop_ins[name] for name in sorted(drop_ins)],
+        sysctl_conf=others.get("conf"),
+        ufw=others.get("ufw"),
+        writable="writable" in flags,
+        late_modules=[module for module in MODULES.values() if f"late {module}" in flags],
+    )
+
+
+PROBE = Probe(
+    name="sysctl_boot",
+    question="Which files set network sysctls at boot?",
+    script=SCRIPT,
+    parse=parse,
+    facts=SysctlBootFacts,
+)

@@ -1,0 +1,159 @@
+"""Which line sets a sysctl at boot: the probe's script reads real files, and `sysctl.set` plans from its facts.
+
+tests/machines/test_host_side.py compares the same rules with a real boot.
+"""
+
+import re
+import subprocess
+from collections.abc import Mapping
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from bot.actions.sysctl_set import ACTION, SysctlSet
+from bot.core.change.action import Refused
+from bot.core.change.change import Plan
+from bot.core.visit.probe import Reading
+from bot.probes import sysctl_boot
+from tests.actions.test_actions import seen
+from tests.fakes.host import SHELLS
+
+KEY = "net.core.somaxconn"
+OWN = f"/etc/sysctl.d/zz-netdiag-{KEY}.conf"
+SYSTEMD = {"/run/systemd/system/unit": ""}
+CONF = {"/etc/sysctl.conf": f"# tuning\n\n{KEY} = 128\n"}
+DEBIAN_12 = {**SYSTEMD, **CONF, "/etc/sysctl.d/99-sysctl.conf": Path("../sysctl.conf")}
+UFW = {"/etc/default/ufw": 'IPT_SYSCTL="/etc/ufw/sysctl.conf"\n', "/etc/ufw/sysctl.conf": "net/core/somaxconn=64\n"}
+UFW_ON = {**UFW, "/etc/ufw/ufw.conf": "ENABLED=yes\n"}
+UNSET = "No sysctl file sets it at boot. To keep it, request the change with persist=true."
+
+Files = Mapping[str, str | Path]
+"""The text of each file, or the target of a symlink."""
+
+
+def plan(root: Path, files: Files, shell: str = "dash", **params: object) -> Plan | Refused:
+    """Plan somaxconn 4096 → 8192 for a host whose files are below `root`."""
+    (root / "etc/sysctl.d").mkdir(parents=True, exist_ok=True)
+    for name, content in files.items():
+        path = root / name.lstrip("/")
+        path.parent.mkdir(parents=True, exist_ok=True)
+        if isinstance(content, Path):
+            path.symlink_to(content)
+        else:
+            path.write_text(content.replace("/etc/", f"{root}/etc/"))
+    script = re.sub(r"""(?<=[ '"])/(?=etc|run|usr|lib|sys)""", f"{root}/", sysctl_boot.SCRIPT)
+    text = subprocess.run([*SHELLS[shell], "-c", script], capture_output=True, check=True).stdout.decode()
+    facts = sysctl_boot.parse([Reading(text.replace(str(root), ""))], {})
+    snapshot = replace(seen({}), outcomes={**seen({}).outcomes, "sysctl_boot": (facts,)})
+    return ACTION.plan(SysctlSet.model_validate({"netns": "host", "key": KEY, "value": "8192", **params}), snapshot)
+
+
+def drop_in(text: str, name: str = "/etc/sysctl.d/50-a.conf") -> Files:
+    return {**SYSTEMD, name: text}
+
+
+RESETS: Mapping[str, tuple[Files, str]] = {
+    "no file": (SYSTEMD, ""),
+    "Debian 12 links to sysctl.conf": (DEBIAN_12, "/etc/sysctl.conf:3 sets 128"),
+    "Debian 13 does not read sysctl.conf": ({**SYSTEMD, **CONF}, ""),
+    "procps reads sysctl.conf last": ({**CONF, "/etc/sysctl.d/zzz.conf": f"{KEY}=1"}, "/etc/sysctl.conf:3 sets 128"),
+    "the name decides, not the directory": (
+        {**drop_in(f"{KEY}=1"), "/usr/lib/sysctl.d/60-b.conf": f"{KEY}=2"},
+        "/usr/lib/sysctl.d/60-b.conf:1 sets 2",
+    ),
+    "the same name masks": (
+        {**drop_in(f"{KEY}=1", "/run/sysctl.d/a.conf"), "/usr/local/lib/sysctl.d/a.conf": f"{KEY}=2"},
+        "/run/sysctl.d/a.conf:1 sets 1",
+    ),
+    "a link to /dev/null masks": (
+        {**drop_in(f"{KEY}=1", "/usr/lib/sysctl.d/a.conf"), "/etc/sysctl.d/a.conf": Path("/dev/null")},
+        "",
+    ),
+    "only .conf counts": (drop_in(f"{KEY}=1", "/etc/sysctl.d/a.conf.bak"), ""),
+    "comments": (drop_in(f"#{KEY}=1\n  ; {KEY}=2\n"), ""),
+    "slashes, a dash and CRLF": (
+        drop_in(f"{KEY}=1\r\n -net/core/somaxconn\t= 2 \r\n"),
+        "/etc/sysctl.d/50-a.conf:2 sets 2",
+    ),
+    "a glob": (drop_in("net.*.somax* = 3"), "/etc/sysctl.d/50-a.conf:1 sets 3"),
+    "a glob stays in its directory": (drop_in("net.* = 3"), ""),
+    "a name beats a later glob": (drop_in(f"{KEY}=1\nnet.core.somax*=3"), "/etc/sysctl.d/50-a.conf:1 sets 1"),
+    "excluded from a glob": (drop_in(f"net.core.somax*=3\n-{KEY}"), ""),
+    "ufw": ({**DEBIAN_12, **UFW_ON}, "/etc/ufw/sysctl.conf:1 sets 64"),
+    "ufw is disabled": ({**SYSTEMD, **UFW, "/etc/ufw/ufw.conf": "ENABLED=no\n"}, ""),
+}
+
+
+@pytest.mark.parametrize(("files", "source"), RESETS.values(), ids=RESETS.keys())
+def test_a_change_names_the_line_that_resets_it_at_boot(tmp_path: Path, files: Files, source: str) -> None:
+    planned = plan(tmp_path, files)
+    assert isinstance(planned, Plan)
+    assert planned.keep == (f"{source} at boot." if source else UNSET)
+
+
+@pytest.mark.parametrize("shell", SHELLS)
+def test_a_value_that_is_set_at_boot_needs_no_warning(tmp_path: Path, shell: str) -> None:
+    planned = plan(tmp_path, {**DEBIAN_12, **UFW_ON}, shell, value="8192")
+    assert isinstance(planned, Plan)
+    assert planned.keep
+    planned = plan(tmp_path, {"/etc/ufw/sysctl.conf": f"{KEY}=8192"}, shell)
+    assert isinstance(planned, Plan)
+    assert not planned.keep
+
+
+OBSTACLES: Mapping[str, tuple[Files, str]] = {
+    "a later drop-in": (drop_in(f"{KEY}=1", "/etc/sysctl.d/zzz.conf"), "/etc/sysctl.d/zzz.conf:1 sets 1 at boot"),
+    "sysctl.conf without systemd": (CONF, "/etc/sysctl.conf:3 sets 128 at boot"),
+    "ufw": ({**SYSTEMD, **UFW_ON}, "/etc/ufw/sysctl.conf:1 sets 64 at boot"),
+    "an edited file": (drop_in(f"# ours\n{KEY} = 4096\n", OWN), f"{OWN} has been edited"),
+}
+
+
+@pytest.mark.parametrize(("files", "why"), OBSTACLES.values(), ids=OBSTACLES.keys())
+def test_persist_is_refused_where_it_would_lose(tmp_path: Path, files: Files, why: str) -> None:
+    refused = plan(tmp_path, files, persist=True)
+    assert isinstance(refused, Refused)
+    assert why in refused.reason
+
+
+def test_persist_wins_against_sysctl_conf_and_the_file_of_an_older_release(tmp_path: Path) -> None:
+    planned = plan(tmp_path, {**DEBIAN_12, f"/etc/sysctl.d/90-netdiag-{KEY}.conf": f"{KEY} = 4096\n"}, persist=True)
+    assert isinstance(planned, Plan)
+    assert (planned.lasts[0].about, planned.keep) == (OWN, "")
+    assert "/etc/sysctl.conf:3 sets 128 if someone runs `sysctl -p`" in planned.not_fixed
+
+
+def test_a_conntrack_key_is_persistent_only_if_the_module_is_loaded_first(tmp_path: Path) -> None:
+    params = {"key": "net.netfilter.nf_conntrack_max", "value": "524288", "persist": True}
+    refused = plan(tmp_path, {**SYSTEMD, "/sys/module/nf_conntrack/initstate": "live"}, "dash", **params)
+    assert isinstance(refused, Refused)
+    assert "Add nf_conntrack to /etc/modules-load.d" in refused.reason
+    assert isinstance(plan(tmp_path, {"/etc/modules-load.d/a.conf": "nf_conntrack\n"}, "dash", **params), Plan)
+
+
+def test_a_second_persist_replaces_the_line_and_its_rollback_restores_it(tmp_path: Path) -> None:
+    planned = plan(tmp_path, drop_in(f"{KEY} = 4096\n", OWN), persist=True)
+    assert isinstance(planned, Plan)
+    assert planned.precondition[-1].expect == f"{KEY} = 4096"
+    file = tmp_path / OWN.lstrip("/")
+    for argv, value in ((planned.lasting[0], 8192), (planned.inverse[-1], 4096)):
+        for _ in range(2):  # both may run more than once
+            subprocess.run([str(file) if word == OWN else word for word in argv], check=True)
+            assert file.read_text() == f"{KEY} = {value}\n"
+
+
+def test_the_current_value_can_be_made_persistent_once(tmp_path: Path) -> None:
+    planned = plan(tmp_path, DEBIAN_12, value="4096", persist=True)
+    assert isinstance(planned, Plan)
+    assert planned.title == "persist somaxconn 4096"
+    refused = plan(tmp_path, {OWN: f"{KEY} = 4096\n"}, value="4096", persist=True)
+    assert refused == Refused(f"nothing to do: {KEY} is already 4096 on the host, and is set at boot")
+
+
+def test_secret_sysctls_stay_on_the_host(tmp_path: Path) -> None:
+    (tmp_path / "a.conf").write_text(f"net.ipv4.tcp_fastopen_key = 00-secret\n{KEY} = 1\n")
+    script = sysctl_boot.SCRIPT.replace("directories='", f"directories='{tmp_path} ")
+    text = subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True).stdout
+    assert f"2:{KEY} = 1" in text
+    assert "00-secret" not in text
