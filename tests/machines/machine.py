@@ -21,7 +21,7 @@ SERVERS = "nginx haproxy php*-fpm postgresql redis-server keepalived ipvsadm fai
 
 OVERLAY = """
 mkdir -p {place}/upper {place}/work {place}/root
-mount -t overlay -o lowerdir={lower},upperdir={place}/upper,workdir={place}/work overlay {place}/root
+mount -t overlay -o lowerdir={lower},upperdir={place}/upper,workdir={place}/work,metacopy=on overlay {place}/root
 cd {place}/root/etc
 echo {name} >hostname
 printf '127.0.0.1 localhost\\n127.0.1.1 {name}\\n::1 localhost\\n' >hosts
@@ -97,6 +97,8 @@ class Machine:
             "-i",
             *ENVIRONMENT,
         ]
+        if any(option.startswith("--private-users") for option in self._options):
+            enter.insert(1, "--user")
         become = [] if user == "root" else ["runuser", "-u", user, "--"]
         words = [*enter, *CONFINE, *become, "bash", "-ec", textwrap.dedent(script)]
         done = subprocess.run(words, input=stdin, capture_output=True, text=True, timeout=within, check=False)
@@ -110,7 +112,8 @@ class Machine:
 
     def write(self, path: str, text: str) -> None:
         """Create or replace a file, and create its directory. The text is dedented."""
-        self.sh(f"install -D -m 0644 /dev/stdin {shlex.quote(path)}", stdin=textwrap.dedent(text).lstrip("\n"))
+        # An unprivileged container may not reopen this process's pipe as /dev/stdin.
+        self.sh(f"cat | install -D -m 0644 /dev/stdin {shlex.quote(path)}", stdin=textwrap.dedent(text).lstrip("\n"))
 
     def wait_until(self, script: str, within: float = 60) -> None:
         """Repeat a script until it succeeds."""

@@ -1,6 +1,7 @@
 """A healthy server under load raises no false alarm."""
 
 import contextlib
+from collections.abc import Callable
 
 from tests.machines.clients import clients, http
 from tests.machines.controller import Netdiag
@@ -24,5 +25,16 @@ def test_ten_diagnoses_of_a_loaded_server_exit_0(machine: Machine, netdiag: Netd
 def test_checks_of_the_kernel_log_do_not_apply_in_a_container(machine: Machine, netdiag: Netdiag) -> None:
     assert machine.run("dmesg").status != 0
     host = netdiag.diagnose(machine)
-    assert host["status"] == "healthy"
+    assert host["status"] == "ok"
     assert {"link-flaps", "device-leaked", "checksums-fail"} <= set(host["not_applicable"])
+
+
+def test_an_unprivileged_container_is_healthy(boot: Callable[..., Machine], controller: Machine) -> None:
+    """LXC containers usually have a user namespace, in which root lacks the capabilities of the machine's root."""
+    machine = boot("web", "--private-users=pick", "--private-users-ownership=chown")
+    assert machine.sh("cat /proc/1/uid_map").split()[1] != "0"
+    start_web_server(machine)
+    netdiag = Netdiag(controller)
+    netdiag.add(machine)
+    done = netdiag.cli("run", "web")
+    assert done.status == 0, done.stdout + done.stderr

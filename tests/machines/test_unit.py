@@ -41,23 +41,20 @@ def start_slack(bot: Machine) -> dict[str, Any]:
 
 
 def configure(bot: Machine, web: Machine, slack: dict[str, Any]) -> None:
-    """Follow the first day, and then the manual's numbered steps."""
+    """Follow the manual's numbered steps."""
     bot.sh(f"ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519; echo '{web.address} web' >>/etc/hosts")
     web.sh(LET_IN, stdin=bot.sh("cat ~/.ssh/id_ed25519.pub") + "\n")
     people = f"alice {slack['people']['alice']}, bob {slack['people']['bob']}"
     bot.sh(f"""
-        mkdir ~/first-day; cd ~/first-day
-        netdiag init web --user netdiag --people '{people}' \\
-            --channel {slack["channel"]} --accept-new-host-keys --yes
-        install -m 0644 inventory/* /etc/netdiag/
         cd /etc/netdiag
         echo {slack["bot"]} >secrets/slack-bot-token
         echo {slack["app"]} >secrets/slack-app-token
         openssl rand -hex 20 >secrets/alerts-token
         openssl rand -hex 20 >secrets/metrics-token
         cp ~/.ssh/id_ed25519 secrets/ssh-key
-        sed -i '/^defaults:/a\\  key: {KEY}' hosts.yaml
         sed -i '/^\\[slack]/a api_url = "{slack["url"]}"' netdiag.toml
+        netdiag init web --user netdiag --people '{people}' --channel {slack["channel"]} --accept-new-host-keys --yes
+        sed -i '/^defaults:/a\\  key: {KEY}' hosts.yaml
         systemctl enable --now netdiag
         """)
     bot.wait_until("curl -fs http://127.0.0.1:9180/readyz")
