@@ -41,7 +41,13 @@ findings:
       vhost_device: {label: /dev/vhost-net exists}
       vhost_module_loaded: {label: Module loaded}
     by_hand:
-      - say: '{vhost.device ? "" : "Load vhost_net on this host"}'
+      - say: >-
+          {vhost.module == "missing" ? "Install the package that has vhost_net for the running kernel"
+          : vhost.module == "blocked" ? "Remove the install rule for vhost_net from /etc/modprobe.d"
+          : vhost.module == "disabled" ? "Load vhost_net at boot, or on the container's host: modules cannot be loaded here"
+          : vhost.module in ["loaded", "builtin"] ? "Create /dev/vhost-net, or pass it into the container: the driver is
+          already loaded" : ""}
+      - say: '{vhost.device || vhost.module in ["loaded", "builtin", "disabled"] ? "" : "Load vhost_net on this host"}'
         run: modprobe vhost_net
       - say: >-
           {m.name == "" ? "Start its cards with vhost=on" : "Give its cards <driver name='vhost'/>, if they have another
@@ -50,7 +56,7 @@ findings:
       - say: Stop the machine and start it again, which interrupts it; a restart from within is not enough
     offer:
       - action: module.load
-        when: '!vhost.device'
+        when: '!vhost.device && vhost.module in ["", "loadable"]'
         with: {module: vhost_net}
         say: Machines that run keep to qemu until they are stopped and started with vhost=on.
     looks_like:

@@ -10,6 +10,7 @@ from bot.core.change.guide import Guide
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.identity import IdentityFacts
+from bot.probes.kernel_modules import KernelModulesFacts
 
 Module = Literal["vhost_net", "br_netfilter", "tcp_bbr", "sch_fq", "8021q", "bonding"]
 
@@ -30,7 +31,7 @@ EFFECTS: dict[str, ModuleEffect] = {
         rest="virtual machines that run now stay slow until they are started again",
     ),
     "br_netfilter": ModuleEffect(
-        "The host's packet filter also sees packets between machines on a bridge.",
+        "The host's firewall also sees packets between machines on a bridge.",
         "virtual machines and containers lose connections that it forbids",
         "the settings net.bridge.bridge-nf-call-*: they get the kernel's defaults",
         Risk.HIGH,
@@ -48,7 +49,7 @@ EFFECTS: dict[str, ModuleEffect] = {
 WITHOUT = {
     "vhost_net": ("Virtual machines that start from now on use the slower network.", "no traffic is interrupted"),
     "br_netfilter": (
-        "The host's packet filter no longer sees packets between machines on a bridge.",
+        "The host's firewall no longer sees packets between machines on a bridge.",
         "what it kept out gets through, and Kubernetes services may fail",
     ),
 }
@@ -67,6 +68,14 @@ UNLOAD_UNUSED = {
 }
 """sh: unloads a module that the kernel would let go together with its interfaces, perhaps netdiag's own."""
 
+_OBSTACLES = {
+    "loaded": "nothing to do: {module} is already loaded",
+    "builtin": "nothing to do: {module} is built into the kernel",
+    "missing": "{module} is not installed for the running kernel: install its package, or reboot after a kernel update",
+    "disabled": "this host cannot load modules: it is a container, or its kernel has module loading disabled",
+    "blocked": "an install rule in /etc/modprobe.d blocks {module}",
+}
+
 READ_MODULE_STATE = 'if [ -d "/sys/module/$1" ]; then echo loaded; else echo absent; fi'
 
 
@@ -84,6 +93,9 @@ def plan(params: ModuleLoad, snapshot: Snapshot) -> Plan | Refused:
         return machine
     if machine.uid != 0:
         return Refused("loading a module needs root, but the visit did not run as root")
+    modules = snapshot.facts("kernel_modules")
+    if isinstance(modules, KernelModulesFacts) and (obstacle := _OBSTACLES.get(modules.states[params.module])):
+        return Refused(obstacle.format(module=params.module))
     effect = EFFECTS[params.module]
     without, after = WITHOUT.get(params.module, _GONE)
     read = HostCheck(
@@ -119,6 +131,7 @@ ACTION = Action(
     title="Load a kernel module",
     params=ModuleLoad,
     reads=("identity",),
+    may_read=("kernel_modules",),
     plan=plan,
     guide=Guide(
         risk="low; high for br_netfilter",

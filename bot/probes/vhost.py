@@ -12,6 +12,7 @@ from collections.abc import Mapping, Sequence
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import DENIED, Cost, Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading
 from bot.probes._text import parse_number, require_tools
+from bot.probes.kernel_modules import MODULE_STATE, STATES
 
 
 class Machine(Facts):
@@ -41,6 +42,9 @@ class VhostFacts(PartialFacts):
     kernel."""
     machines: list[Machine]
     """Running machines by pid; empty when there are none."""
+    module: str = ""
+    """State of the module vhost_net, as in `kernel_modules.states`. Only read when the device is missing, otherwise
+    empty."""
 
 
 GATHER = Gather(
@@ -56,6 +60,7 @@ function vhost(   k, n, many) {
 
 SCRIPT = (
     require_tools("grep", "awk", "ls")
+    + MODULE_STATE
     + r"""
 set -- /sys/class/net/*/tun_flags
 tap=no; [ ! -e "$1" ] || tap=yes
@@ -70,7 +75,7 @@ fi
 [ $used = yes ] || [ $tap = yes ] || { echo absent; exit 0; }
 fds=
 for pid in $PLAN; do fds="$fds /proc/$pid/fd"; done
-[ ! -e /dev/vhost-net ] || echo device
+if [ -e /dev/vhost-net ]; then echo device; else echo "module $(module_state vhost_net)"; fi
 [ ! -d /sys/module/vhost_net ] || echo loaded
 for pid in $PLAN; do
   case " $NETNS_CLOSED " in *" $pid "*) echo "closed $pid"; continue ;; esac
@@ -101,11 +106,14 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> VhostFacts:
     opened: dict[int, int] = {}
     flags: set[str] = set()
     closed: list[int] = []
+    module = ""
     here: list[tuple[str, str]] | None = None
     for line in lines:
         word, _, rest = line.partition(" ")
         if line in ("device", "loaded"):
             flags.add(line)
+        elif word == "module" and rest in STATES:
+            module = rest
         elif word == "machine":
             here = given.setdefault(parse_number(rest), [])
         elif word == "closed":
@@ -124,6 +132,7 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> VhostFacts:
         device="device" in flags,
         loaded=True if "loaded" in flags else None,
         machines=machines,
+        module=module,
         unseen=[f"the descriptors of {len(closed)} virtual machine(s) cannot be read (pid {closed[0]}): {DENIED}"]
         if closed
         else [],

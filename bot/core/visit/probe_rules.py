@@ -12,7 +12,7 @@ from typing import Any, get_args
 from bot.core.visit.probe import Facts, Probe
 
 _WRITES = re.compile(
-    r"\b(sysctl\s+(-w|\S+=)|ipvsadm(?!\s+-Ln\s+--timeout\b)|modprobe|insmod|conntrack\s+-[DFU]|ss\s[^|;\n]*(-K|--kill)\b"
+    r"\b(sysctl\s+(-w|\S+=)|ipvsadm(?!\s+-Ln\s+--timeout\b)|modprobe(?!\.d\b)|insmod|conntrack\s+-[DFU]|ss\s[^|;\n]*(-K|--kill)\b"
     r"|tc\s[^|;\n]*\b(add|del|replace|change)\b|ip\s[^|;\n]*\b(set|add|del|delete|flush|replace|change)\b"
     r"|ip6?tables(?!\S*-save\b)|ethtool\s+-[A-RT-Z]"
     r"|nft\s[^|;\n]*\b(add|create|insert|replace|delete|destroy|flush|reset|rename)\b"

@@ -1,0 +1,59 @@
+"""Reads whether the kernel modules that `module.load` allows can be loaded, without loading any."""
+
+from collections.abc import Sequence
+
+from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Probe, Reading
+from bot.probes._text import require_tools
+
+MODULES = ("vhost_net", "br_netfilter", "tcp_bbr", "sch_fq", "8021q", "bonding")
+STATES = frozenset({"loaded", "builtin", "missing", "disabled", "blocked", "loadable"})
+
+# Bit 16 of CapEff is CAP_SYS_MODULE, which containers lack. Some distributions keep their modules elsewhere, so a
+# module is only missing if there is an index without it.
+MODULE_STATE = r"""
+module_state() {
+  read -r release </proc/sys/kernel/osrelease; index=/lib/modules/$release/modules
+  if [ -d "/sys/module/$1" ]; then echo loaded
+  elif grep -sq "/$1[.]ko" "$index.builtin"; then echo builtin
+  elif [ ! -e /proc/modules ] || grep -sqx 1 /proc/sys/kernel/modules_disabled ||
+    ! grep -qE '^CapEff:.*[13579bdf]....$' /proc/self/status; then echo disabled
+  elif [ -r "$index.dep" ] && ! grep -q "^[^:]*/$1[.]ko" "$index.dep"; then echo missing
+  elif grep -rsqE "^[[:blank:]]*install[[:blank:]]+$1[[:blank:]]+[/a-z]*(true|false)" /etc/modprobe.d; then echo blocked
+  else echo loadable
+  fi
+}
+"""
+"""sh: defines `module_state NAME`, which prints one of STATES."""
+
+
+class KernelModulesFacts(Facts):
+    """Kernel modules that netdiag can load."""
+
+    states: dict[str, str]
+    """State by module name: "loadable", "loaded", "builtin", "missing" (not installed for the running kernel),
+    "disabled" (the kernel or the container does not allow loading modules) or "blocked" (by an `install` rule in
+    /etc/modprobe.d)."""
+
+
+def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> KernelModulesFacts:
+    """Parse one `NAME STATE` line for each module. Raises ParseError."""
+    states = {}
+    for line in readings[-1].text.splitlines():
+        name, _, state = line.partition(" ")
+        if name not in MODULES or state not in STATES:
+            raise ParseError(f"expected a module and its state, got {line[:60]!r}")
+        states[name] = state
+    if len(states) < len(MODULES):
+        raise ParseError(f"expected {len(MODULES)} modules, got {len(states)}")
+    return KernelModulesFacts(states=states)
+
+
+PROBE = Probe(
+    name="kernel_modules",
+    question="Which of the kernel modules that netdiag may load are loaded, and which cannot be?",
+    script=require_tools("grep")
+    + MODULE_STATE
+    + f'for module in {" ".join(MODULES)}; do echo "$module $(module_state "$module")"; done\n',
+    parse=parse,
+    facts=KernelModulesFacts,
+)

@@ -1,0 +1,78 @@
+"""`module.load` on a kernel with loadable modules (the lab's user-mode Linux guest), and in a container."""
+
+from collections.abc import AsyncIterator
+
+import pytest
+import pytest_asyncio
+
+from bot.core.change.approval import ChangeState
+from bot.core.change.wish import ChangeWish
+from bot.core.errors import NetdiagError
+from bot.core.people import Standing
+from bot.demo import Fleet
+from tests.lab.conftest import lab
+from tests.lab.doctor import ALICE, BOB, CAROL, Doctor, doctor
+from tests.machines.controller import Netdiag
+from tests.machines.machine import Machine
+
+HOST = "lb-1"
+in_one_loop = pytest.mark.asyncio(loop_scope="module")
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="module")
+async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet]:
+    async for running in lab(tmp_path_factory, ["ipvs"]):
+        yield running
+
+
+@pytest_asyncio.fixture(loop_scope="module")
+async def bot(fleet: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Doctor]:
+    async with doctor(fleet, tmp_path_factory.mktemp("state")) as opened:
+        yield opened
+
+
+async def request(bot: Doctor, module: str) -> str:
+    wish = ChangeWish(HOST, "module.load", {"module": module}, "test")
+    return (await bot.app.desk.ask_for_change(wish, Standing(ALICE), lambda _: None)).change.id
+
+
+async def apply(bot: Doctor, change: str) -> None:
+    for approver in (BOB, CAROL):
+        await bot.app.desk.approve(change, Standing(approver))
+    record = await bot.app.remedy.finish(change)
+    assert record.state is ChangeState.DONE, record.reason
+
+
+@in_one_loop
+@pytest.mark.parametrize("module", ["br_netfilter", "tcp_bbr", "sch_fq", "8021q", "bonding"])
+async def test_a_module_is_loaded_once_and_unloaded_by_the_rollback(fleet: Fleet, bot: Doctor, module: str) -> None:
+    change = await request(bot, module)
+    await apply(bot, change)
+    assert module in (await fleet.sh(HOST, "cut -d ' ' -f 1 /proc/modules")).split()
+    with pytest.raises(NetdiagError, match="already loaded"):
+        await request(bot, module)
+    await apply(bot, (await bot.app.desk.revert(change, Standing(ALICE))).change.id)
+    assert module not in (await fleet.sh(HOST, "cut -d ' ' -f 1 /proc/modules")).split()
+
+
+@in_one_loop
+@pytest.mark.parametrize(
+    ("module", "setup", "reason"),
+    [
+        ("vhost_net", ":", "not installed"),
+        ("sch_fq", "mkdir -p /etc/modprobe.d; echo 'install sch_fq /bin/true' >/etc/modprobe.d/cis.conf", "blocks"),
+        ("tcp_bbr", "sysctl -qw kernel.modules_disabled=1", "cannot load modules"),  # last: it cannot be reverted
+    ],
+)
+async def test_a_module_that_cannot_load_is_refused_before_approval(
+    fleet: Fleet, bot: Doctor, module: str, setup: str, reason: str
+) -> None:
+    await fleet.sh(HOST, f"{setup}; modprobe {module} || :; [ ! -d /sys/module/{module} ]")
+    with pytest.raises(NetdiagError, match=reason):
+        await request(bot, module)
+
+
+def test_a_container_is_refused_before_approval(machine: Machine, netdiag: Netdiag) -> None:
+    refused = netdiag.cli("propose", machine.name, "module.load", "module=tcp_bbr", "--reason=test")
+    assert refused.status == 1
+    assert "cannot load modules" in refused.text or "nothing to do" in refused.text

@@ -1,0 +1,3 @@
+text: |
+  vhost_net missing
+unknown: expected 6 modules, got 1
