@@ -2,6 +2,9 @@
 
 It sets the weight to 0, so that the server gets no new connections, waits until its connections have ended, and then
 deletes it. A server with established connections is only drained, because waiting for them could take hours.
+
+keepalived does not compare the table with its configuration, not even on a reload. It adds a configured server again
+when it restarts, and when the server's health check recovers.
 """
 
 from collections.abc import Mapping, Sequence
@@ -17,7 +20,7 @@ from bot.core.hosts.expected import normalise_ipvs as meant
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.endpoints import EndpointsFacts
-from bot.probes.ipvs import IpvsFacts, RealServer
+from bot.probes.ipvs import IpvsFacts, RealServer, Table
 from bot.probes.netns import Namespace, NetnsFacts
 
 DRAIN_SECONDS, SHORT_DRAIN_SECONDS = 45, 5
@@ -38,17 +41,17 @@ SYNCING_OWNERS = ("kube-proxy", "kube-router")
 COMES_BACK = {
     "kube-proxy": "kube-proxy should have removed it, and may add it again",
     "kube-router": "kube-router should have removed it, and may add it again",
-    "keepalived": "keepalived adds it again at its next reload",
+    "keepalived": "if its configuration defines the server, keepalived adds it again on restart",
     "ldirectord": "ldirectord adds it again",
 }
-"""Who keeps the table, and what becomes of the server."""
+"""What may bring the server back, by the table's owner."""
 KEEPING = {
-    "kube-proxy": "Find out in the log of kube-proxy why it did not remove the server.",
-    "kube-router": "Find out in the log of kube-router why it did not remove the server.",
-    "keepalived": "Take the server out of keepalived.conf.",
-    "ldirectord": "Take the server out of the configuration of ldirectord.",
+    "kube-proxy": "Check the kube-proxy log for why it did not remove the server.",
+    "kube-router": "Check the kube-router log for why it did not remove the server.",
+    "keepalived": "Remove the server from keepalived's configuration, and reload keepalived.",
+    "ldirectord": "Remove the server from ldirectord's configuration.",
 }
-"""What people do so that it does not come back."""
+"""How to make the removal permanent, by the table's owner."""
 
 # Prints whether the server exists, its options, its thresholds (which `ipvsadm -e` resets), and whether another server
 # has weight: "-m -w 1 0 0, others yes".
@@ -68,14 +71,14 @@ while :; do
   [ "${active:-0}" -gt 0 ] || exit 0
   read -r up rest </proc/uptime
   [ "${up%.*}" -lt "$end" ] || {
-    echo "$active connections are still active: weight 0 for longer will end them"; exit 1; }
+    echo "$active connections are still active: the drain needs more time"; exit 1; }
   sleep 1
 done"""
 
 WATCH_ABSENCE = r"""read -r up rest </proc/uptime; end=$((${up%.*} + $4))
 while :; do
-  if ipvsadm -Ln "$1" "$2" | awk -v server="$3" '$1 == "->" && $2 == server { found = 1 } END { exit !found }'; then
-    echo "it was put in again: whoever keeps the table believes in it"; exit 1
+  if ipvsadm -Ln "$1" "$2" | awk -v server="$3" '$1 == "->" && $2 == server && $4 > 0 { up = 1 } END { exit !up }'; then
+    echo "the program that manages the table put $3 back into service"; exit 1
   fi
   read -r up rest </proc/uptime
   [ "${up%.*}" -lt "$end" ] || exit 0
@@ -126,7 +129,7 @@ def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
     if server is None:
         return Refused(f"{params.service} has no real server {params.real_server} {describe_place(space.label)}")
     fault = _reason_to_refuse(server, snapshot)
-    return Refused(fault) if fault else _build_plan(server, space, facts.tables[space.id].owner)
+    return Refused(fault) if fault else _build_plan(server, space, facts.tables[space.id])
 
 
 def _find_server(facts: IpvsFacts, space: Namespace, params: IpvsPrune) -> RealServer | None:
@@ -159,13 +162,13 @@ def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str:
         (server.accepted > 0, f"{here} accepted a connection from the director: it is not stale"),
         (
             server.forward not in FORWARD,
-            f"{here} uses the forwarding method {server.forward}, which an undo could not restore",
+            f"{here} uses the forwarding method {server.forward}, which a rollback could not restore",
         ),
     )
     return next((reason for holds, reason in reasons if holds), "")
 
 
-def _build_plan(server: RealServer, space: Namespace, owner: str) -> Plan:
+def _build_plan(server: RealServer, space: Namespace, table: Table) -> Plan:
     enter, target = enter_namespace(space)
     place, _, protocol = server.service.rpartition("/")
     kind, flag = PROTOCOL[protocol], FORWARD[server.forward]
@@ -184,46 +187,73 @@ def _build_plan(server: RealServer, space: Namespace, owner: str) -> Plan:
     )
     drain, back = ipvsadm("-e", flag, "-w", "0"), ipvsadm("-e", flag, "-w", weight)
     remove, put_in = ipvsadm("-d"), ipvsadm("-a", flag, "-w", weight)
-    only_drain = server.established > 0
-    watches = owner in SYNCING_OWNERS and not only_drain
-    watch = tuple(script(WATCH_ABSENCE, str(SYNC_SECONDS)) for _period in range(2)) if watches else ()
-    patience = SHORT_DRAIN_SECONDS if watch else DRAIN_SECONDS
+    # With inhibit_on_failure, keepalived adds a deleted server again with weight 0 as soon as its check fails.
+    only_drain = server.established > 0 or (server.inhibit_on_failure and server.weight > 0)
+    keeper, periods = _choose_watch(server, table.owner, only_drain=only_drain)
+    watch = (script(WATCH_ABSENCE, str(SYNC_SECONDS)),) * periods
+    patience = SHORT_DRAIN_SECONDS if periods > 1 else DRAIN_SECONDS
     wait = script(WAIT_FOR_DRAIN, str(patience))
     after = f"{flag} -w 0 0 0, others yes" if only_drain else "absent, others yes"
-    before = (drain,) if only_drain else (wait, remove, *watch) if server.weight == 0 else (drain, wait, remove, *watch)
+    before = (drain,) if only_drain else (wait, remove) if server.weight == 0 else (drain, wait, remove)
     words = {
-        drain: f"Sends nobody new to {server.address}.",
-        wait: f"Waits up to {patience} seconds until its connections have ended. If they do not, all is undone.",
-        remove: "Takes it out of the table.",
+        drain: f"Sets the weight of {server.address} to 0, so it gets no new connections.",
+        wait: f"Waits up to {patience} seconds for its connections to end, and rolls back if they do not.",
+        remove: "Deletes it from the IPVS table.",
     }
     watched = (
-        f"Watches for {SYNC_SECONDS} seconds whether {owner} puts it back.",
+        f"Watches for {SYNC_SECONDS} seconds, and fails if {keeper} puts it back into service.",
         f"Watches for another {SYNC_SECONDS} seconds.",
     )
-    told = (*(words[step] for step in before if step in words), *watched[: len(watch)])
+    comes_back, keep = _describe_persistence(server, table)
+    stays = ["the server stays in the table with weight 0"] if only_drain else []
+    opened = f" Its {server.established:,} open connections continue." if server.established else ""
     return Plan(
-        steps=before,
+        steps=(*before, *watch),
         precondition=(*target, read),
         inverse=(back,) if only_drain else (put_in, back),
         verify=(*target, read.model_copy(update={"expect": after})),
         risk=Risk.MEDIUM,
         summary=_describe_change(server, space, only_drain=only_drain),
-        title=f"send nobody new to {server.address}" if only_drain else f"take {server.address} out of {_name(server)}",
-        does=(
-            f"New clients get another server, and the {server.established:,} open connections go on."
+        title=(
+            f"drain {server.address} (weight {weight} → 0)"
             if only_drain
-            else f"No client is sent to {server.address} any more."
+            else f"remove {server.address} from {_name(server)}"
         ),
-        told=told,
+        does=f"IPVS stops sending new connections to {server.address}.{opened}",
+        told=(*(words[step] for step in before), *watched[:periods]),
         impact=(
-            "connections through the other servers are not touched; runs only if nothing has changed for"
+            "connections to the other servers are not affected; runs only if the server is unchanged for"
             f" {UNCHANGED_SECONDS} seconds"
         ),
-        not_fixed=_describe_limits(owner, only_drain=only_drain),
-        keep=KEEPING.get(owner, "Save the table again, if it is loaded from a file at boot."),
+        not_fixed="; ".join([*stays, comes_back]),
+        keep=keep,
         rests=UNCHANGED_SECONDS,
-        takes=patience * (wait in before) + SYNC_SECONDS * len(watch),
+        takes=patience * (wait in before) + SYNC_SECONDS * periods,
         undo=_describe_undo(server, space, only_drain=only_drain),
+    )
+
+
+def _choose_watch(server: RealServer, owner: str, *, only_drain: bool) -> tuple[str, int]:
+    """Return the program that may put the server back at any moment, and for how many periods to watch."""
+    if server.health_check_at:
+        # A server that keepalived has inhibited is meant to return, and a rollback would reset its weight to 0.
+        return "keepalived", 1 if server.weight > 0 else 0
+    return owner, 2 if owner in SYNCING_OWNERS and not only_drain else 0
+
+
+def _describe_persistence(server: RealServer, table: Table) -> tuple[str, str]:
+    """Return what brings the server back, and how to prevent that."""
+    if server.configured_at:
+        check = f", and whenever its health check ({server.health_check_at}) recovers" if server.health_check_at else ""
+        return (
+            f"keepalived manages this server ({server.configured_at}) and puts it back on restart{check}",
+            f"Delete the real_server block at {server.configured_at}, and reload keepalived.",
+        )
+    if table.owner == "keepalived" and table.keepalived_config_complete:
+        return f"whatever added the server may add it again; it is not in {table.keepalived_config} or its includes", ""
+    return (
+        COMES_BACK.get(table.owner, "a saved table that is loaded at boot brings the server back"),
+        KEEPING.get(table.owner, "Save the table again, if it is loaded from a file at boot."),
     )
 
 
@@ -243,13 +273,13 @@ def _describe_undo(server: RealServer, space: Namespace, *, only_drain: bool) ->
     does, impact = "New clients are sent there as before.", "they cannot connect if it still does not answer"
     if server.weight == 0:
         back = "is put back, and gets no new connections"
-        does, impact = "It gets no clients until somebody gives it a weight.", "no traffic is interrupted"
+        does, impact = "It gets no clients until its weight is raised.", "no traffic is interrupted"
     return Undo(
         summary=f"{server.address} of {server.service}{_describe_place(space)} {back} (weight {server.weight})",
         title=(
-            f"send new clients to {server.address} again"
+            f"undrain {server.address} (weight 0 → {server.weight})"
             if only_drain
-            else f"put {server.address} into {_name(server)} again"
+            else f"add {server.address} to {_name(server)} again"
         ),
         does=does,
         impact=impact,
@@ -262,13 +292,8 @@ def _describe_place(space: Namespace) -> str:
 
 
 def _name(server: RealServer) -> str:
-    """The virtual service as people say it, without the protocol that most have."""
+    """The virtual service, without the protocol if that is TCP."""
     return server.service.removesuffix("/tcp")
-
-
-def _describe_limits(owner: str, *, only_drain: bool) -> str:
-    later = ["the server stays in the table: remove it when its connections have ended"] if only_drain else []
-    return "; ".join([*later, COMES_BACK.get(owner, "a saved table that is loaded at boot brings the server back")])
 
 
 ACTION = Action(

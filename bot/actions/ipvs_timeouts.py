@@ -28,8 +28,8 @@ class IpvsTimeouts(NamespaceParams):
 MIN_SECONDS = {"tcp": 60, "tcpfin": 10, "udp": 10}
 """The shortest values allowed. With less, entries expire while their connections are still in use."""
 
-WHAT = {"tcp": "idle TCP connections", "tcpfin": "ended TCP connections", "udp": "silent UDP clients"}
-"""What IPVS remembers for that time."""
+WHAT = {"tcp": "idle TCP connections", "tcpfin": "connections in FIN_WAIT", "udp": "idle UDP flows"}
+"""The entries that each timeout applies to."""
 
 SHORTER = {
     "tcp": "an open TCP connection that sends nothing for {new:,} seconds breaks",
@@ -90,7 +90,7 @@ def _build_plan(space: Namespace, table: Table, new: tuple[int, ...]) -> Plan:
         argv=(*enter, "ipvsadm", "-Ln", "--timeout"),
         expect=f"Timeout (tcp tcpfin udp): {_join_values(old)}",
     )
-    kept = "kube-proxy sets its own when it starts" if table.owner == "kube-proxy" else "lost after a reboot"
+    lost, keep = _describe_persistence(table, new)
     title, does = _describe_change(old, new)
     back_title, back_does = _describe_change(new, old)
     return Plan(
@@ -103,34 +103,43 @@ def _build_plan(space: Namespace, table: Table, new: tuple[int, ...]) -> Plan:
         title=title,
         does=does,
         impact=impact,
-        not_fixed=f"connections that send nothing more keep the old time; {kept}",
-        keep=_describe_keeping(table.owner, new),
+        not_fixed=f"existing entries keep the old timeout until their next packet; {lost}",
+        keep=keep,
         undo=Undo(
             summary=f"IPVS timeouts (tcp tcpfin udp) {_join_values(new)} -> {_join_values(old)} {where}",
-            title=f"{back_title} again",
+            title=back_title,
             does=back_does,
             impact=back,
-            not_fixed="connections that were forgotten meanwhile: they stay broken",
+            not_fixed="connections whose entries have expired stay broken",
             risk=back_risk,
         ),
     )
 
 
 def _describe_change(old: Sequence[int], new: Sequence[int]) -> tuple[str, str]:
-    """The title, and what people get by it."""
-    moved = [(WHAT[name], was, now) for name, was, now in zip(WHAT, old, new, strict=True) if was != now]
-    verbs = {"remember" if now > was else "forget" for _, was, now in moved}
-    when = "longer" if verbs == {"remember"} else "sooner"
-    title = f"{min(verbs)} {moved[0][0]} {when}" if len(moved) == 1 else "change the IPVS timeouts"
-    kept = " and ".join(f"{what} for {now:,} seconds instead of {was:,}" for what, was, now in moved)
-    return title, f"IPVS remembers {kept}."
+    """Return the title and the effect."""
+    moved = [(name, was, now) for name, was, now in zip(WHAT, old, new, strict=True) if was != now]
+    values = ", ".join(f"{name} {was} → {now} s" for name, was, now in moved)
+    expires = " and ".join(f"{WHAT[name]} after {now:,} seconds" for name, _, now in moved)
+    return f"set IPVS timeout {values}", f"IPVS expires {expires}."
 
 
-def _describe_keeping(owner: str, new: Sequence[int]) -> str:
-    if owner == "kube-proxy":
-        flags = " ".join(f"--ipvs-{name}-timeout={seconds}s" for name, seconds in zip(WHAT, new, strict=True))
-        return f"Start kube-proxy with {flags}."
-    return f"Run this at each boot: ipvsadm --set {_join_values(tuple(new))}"
+def _describe_persistence(table: Table, new: Sequence[int]) -> tuple[str, str]:
+    """Return what resets the timeouts, and how to prevent that."""
+    named = list(zip(WHAT, new, strict=True))
+    # All three are named, because keepalived resets those that the line omits.
+    line = "lvs_timeouts " + " ".join(f"{name} {seconds}" for name, seconds in named)
+    if table.timeouts_configured_at:
+        return (
+            f"keepalived resets the timeouts on reload or restart (lvs_timeouts at {table.timeouts_configured_at})",
+            f'Change {table.timeouts_configured_at} to "{line}".',
+        )
+    if table.owner == "kube-proxy":
+        flags = " ".join(f"--ipvs-{name}-timeout={seconds}s" for name, seconds in named)
+        return "kube-proxy sets its own when it starts", f"Start kube-proxy with {flags}."
+    if table.keepalived_config:
+        return "lost after a reboot", f'Add "{line}" to global_defs in {table.keepalived_config}.'
+    return "lost after a reboot", f"Run this at each boot: ipvsadm --set {_join_values(tuple(new))}"
 
 
 def _describe_effect(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:

@@ -75,7 +75,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         not_fixed=(
             "what uses up the CPUs; scripts that keepalived starts may still time out; lost when keepalived restarts"
         ),
-        keep=f"Set vrrp_rt_priority {PRIORITY} in keepalived.conf.",
+        keep=f'Add "vrrp_rt_priority {PRIORITY}" to global_defs in {router.config}.',
         takes=WATCH_SECONDS,
         undo=Undo(
             summary=f"keepalived[{pid}] {where}: scheduling rr -> {router.policy}, no real-time priority",
@@ -94,6 +94,8 @@ def _reason_to_refuse(router: VrrpInstance) -> str:
         return f"{name} is already real-time ({router.policy}, priority {router.realtime_priority}): nothing to do"
     if router.policy == "deadline":
         return f"{name} uses SCHED_DEADLINE, which already has priority over real time"
+    if router.realtime_denied:
+        return f"the kernel would refuse: the cgroup of {name} has no real-time budget (cpu.rt_runtime_us is 0)"
     if not router.policy:
         return f"the scheduling policy of {name} could not be read, so an undo could not restore it"
     if router.policy not in POLICY_NUMBERS:

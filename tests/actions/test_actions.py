@@ -178,6 +178,14 @@ SERVERS = [
     server(address="10.0.2.7:80", appeared=True),
     server(address="10.0.2.8:80", left_alone=True),
     server(address="10.0.2.9:80", weight=0, established=2),
+    server(address="10.0.3.1:80", configured_at="/etc/lvs.conf:9"),
+    server(address="10.0.3.2:80", configured_at="/etc/lvs.conf:9", health_check_at="/etc/lvs.conf:11"),
+    server(
+        address="10.0.3.3:80",
+        configured_at="/etc/lvs.conf:9",
+        health_check_at="/etc/lvs.conf:11",
+        inhibit_on_failure=True,
+    ),
 ]
 KUBERNETES = EndpointsFacts(
     asked=True, why="", source="/etc/kubernetes/admin.conf", services={"10.9.0.1:6379/tcp": ["10.0.2.6:80"]}
@@ -203,9 +211,9 @@ def table(owner: str, **given: Any) -> Table:
     return Table(**{**usual, **given})
 
 
-def directors(owner: str) -> IpvsFacts:
+def directors(owner: str, **given: Any) -> IpvsFacts:
     tables = {
-        "4026531840": table(owner),
+        "4026531840": table(owner, **given),
         "4026532414": table("", tcp=None, tcpfin=None, udp=None, unread="ipvsadm: not found"),
     }
     return IpvsFacts(
@@ -231,7 +239,7 @@ FORWARDING = ForwardingFacts(
 
 
 def router(pid: int, policy: str, **given: Any) -> VrrpInstance:
-    named = {"name": "VI_1", "vrid": 51, "netns_label": "host"}
+    named = {"name": "VI_1", "vrid": 51, "netns_label": "host", "config": "/etc/keepalived/keepalived.conf"}
     return blank(VrrpInstance, pid=pid, start_time=pid * 100, policy=policy, **named, **given)
 
 
@@ -247,6 +255,7 @@ KEEPALIVED = KeepalivedFacts(
         router(28, "deadline"),
         router(29, ""),
         router(30, "ext"),
+        router(31, "other", realtime_denied=True),
         blank(VrrpInstance, name="VI_2"),
     ],
 )
@@ -297,7 +306,7 @@ def seen(case: dict[str, Any]) -> Snapshot:
         "links": LINKS,
         "socket_fds": HOLDERS,
         "identity": blank(IdentityFacts, uid=case.get("uid", 0)),
-        "ipvs": directors(case.get("owner", "")),
+        "ipvs": directors(case.get("owner", ""), **case.get("table", {})),
         "endpoints": KUBERNETES,
         "rp_filter": FILTERS,
         "forwarding": FORWARDING,
@@ -435,7 +444,7 @@ echo "  -> 10.0.2.2:80  Masq 1 $ACTIVE 0"
         (ipvs_prune.WAIT_FOR_DRAIN, "10.0.2.2:80", "0", ""),
         (ipvs_prune.WAIT_FOR_DRAIN, "10.0.2.2:80", "3", "3 connections are still active"),
         (ipvs_prune.WATCH_ABSENCE, "10.0.2.9:80", "0", ""),
-        (ipvs_prune.WATCH_ABSENCE, "10.0.2.2:80", "0", "it was put in again"),
+        (ipvs_prune.WATCH_ABSENCE, "10.0.2.2:80", "0", "back into service"),
     ],
 )
 def test_a_server_is_waited_for_by_the_clock(

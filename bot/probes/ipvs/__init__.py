@@ -25,6 +25,7 @@ from bot.core.visit.probe import (
 from bot.probes._text import explain_barred, require_evidence, split_barred
 from bot.probes.ipvs import tables as _ipvs
 from bot.probes.ipvs.index import ReadingsIndex
+from bot.probes.ipvs.keepalived import ConfiguredServer, LvsConfig, parse_config
 from bot.probes.ipvs.reading import IpvsReading, ServerKey, parse_reading
 from bot.probes.ipvs.script import GATHER, MAX_TESTED_SERVERS, SCRIPT
 from bot.probes.netns import label_namespaces
@@ -87,6 +88,18 @@ class RealServer(Facts):
     """Whether another real server of the service accepted a test connection during the same visit."""
     not_tried: str
     """Readable reason why a test that was due gave no result; otherwise empty."""
+    configured_at: str = ""
+    """`file:line` of its `real_server` in keepalived's configuration; empty when none was found."""
+    health_check_at: str = ""
+    """`file:line` of keepalived's first health check for it; empty when it has none."""
+    inhibit_on_failure: bool = False
+    """Whether keepalived sets its weight to 0 when a health check fails, instead of removing it."""
+    service_option: str = ""
+    """The ipvsadm option that selects its service: "-t", "-u", "--sctp-service" or "-f"."""
+    service_address: str = ""
+    """The value of that option: "10.9.0.1:80", or the firewall mark."""
+    forward_option: str = ""
+    """The ipvsadm option for its forwarding method: "-m", "-g" or "-i". `ipvsadm -e` without it switches to "-g"."""
 
 
 class Service(Facts):
@@ -147,6 +160,15 @@ class Table(Facts):
     sysctls: dict[str, str]
     """Settings net.ipv4.vs.* of the namespace, by the last part of the key: conn_reuse_mode, expire_nodest_conn and
     others."""
+    keepalived_pid: int = 0
+    """Pid of the keepalived parent process that has virtual servers in this namespace; 0 when there is none."""
+    keepalived_config: str = ""
+    """Path of its main configuration file; empty when there is none."""
+    keepalived_config_complete: bool = False
+    """Whether that configuration was fully understood. Templates such as `~SEQ` are not expanded, so they may define
+    real servers whose `configured_at` is empty."""
+    timeouts_configured_at: str = ""
+    """`file:line` of `lvs_timeouts` in that configuration; empty when it has none."""
 
 
 class LeftFlows(Facts):
@@ -203,6 +225,8 @@ class IpvsFacts(PartialFacts):
 
 _MOST_LEFT = 50
 _MOST_PORTS = 20
+_SERVICE_OPTIONS = {"tcp": "-t", "udp": "-u", "sctp": "--sctp-service"}
+_FORWARD_OPTIONS = {"Masq": "-m", "Tunnel": "-i"}
 
 
 def parse(readings: Sequence[Reading], seen: JoinedFacts) -> IpvsFacts:
@@ -220,9 +244,16 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> IpvsFacts:
     barred = [last.ids[int(pid)] for _, pids in texts for pid in pids if int(pid) in last.ids]
     labels = _label_namespaces(last, seen)
     index = ReadingsIndex.of(looks)
-    real_servers = [_build_real_server(key, looks, labels, index) for key in last.servers]
+    configs = {
+        table: [parse_config(pid, files) for pid, files in daemons.items()]
+        for table, daemons in looks[0].configs.items()
+    }
+    real_servers = [_build_real_server(key, looks, labels, index, configs.get(key[0], ())) for key in last.servers]
     seconds = readings[-1].uptime - readings[0].uptime
-    tables = {last.ids[pid]: _build_table(pid, looks, labels[pid], seconds, index) for pid in index.services}
+    tables = {
+        last.ids[pid]: _add_keepalived(_build_table(pid, looks, labels[pid], seconds, index), configs.get(pid, ()))
+        for pid in index.services
+    }
     return IpvsFacts(
         loaded=True,
         tables=tables,
@@ -285,7 +316,11 @@ def _label_namespaces(look: IpvsReading, seen: JoinedFacts) -> dict[int, str]:
 
 
 def _build_real_server(
-    key: ServerKey, looks: Sequence[IpvsReading], labels: Mapping[int, str], index: ReadingsIndex
+    key: ServerKey,
+    looks: Sequence[IpvsReading],
+    labels: Mapping[int, str],
+    index: ReadingsIndex,
+    configs: Sequence[LvsConfig],
 ) -> RealServer:
     pid, service, address = key
     last = looks[-1]
@@ -308,6 +343,7 @@ def _build_real_server(
     suspect = not by_mark and bool(other_ports or disagrees or (not established and failed * 2 > entries))
     due = suspect and weighted and server.forward == "Masq" and service.endswith("/tcp")
     not_tried = _explain_missing_test(tried, looks) if due else ""
+    entry = next(filter(None, (config.find_server(service, server) for config in configs)), ConfiguredServer())
     return RealServer(
         netns=last.ids[pid],
         netns_label=labels[pid],
@@ -333,6 +369,12 @@ def _build_real_server(
         unanswered=tried.count("silent") + tried.count("unreachable"),
         sibling_accepts=len(group.accepting) > (address in group.accepting),
         not_tried=not_tried,
+        configured_at=entry.place,
+        health_check_at=entry.check_place,
+        inhibit_on_failure=entry.inhibits,
+        service_option=_SERVICE_OPTIONS.get(service.rpartition("/")[2], "-f"),
+        service_address=service.removeprefix("mark ").partition("/")[0],
+        forward_option=_FORWARD_OPTIONS.get(server.forward, "-g"),
     )
 
 
@@ -392,6 +434,20 @@ def _build_table(pid: int, looks: Sequence[IpvsReading], label: str, seconds: fl
         udp=udp,
         unread=unread,
         sysctls=next((look.sysctls[pid] for look in looks if pid in look.sysctls), {}),
+    )
+
+
+def _add_keepalived(table: Table, configs: Sequence[LvsConfig]) -> Table:
+    if not configs:
+        return table
+    config = next((one for one in configs if one.timeouts_place), configs[0])
+    return table.model_copy(
+        update={
+            "keepalived_pid": config.pid,
+            "keepalived_config": config.path,
+            "keepalived_config_complete": all(one.complete for one in configs),
+            "timeouts_configured_at": config.timeouts_place,
+        }
     )
 
 

@@ -35,6 +35,8 @@ class IpvsReading:
     local: dict[int, list[str]] = field(default_factory=dict)
     excluded: dict[int, list[str]] = field(default_factory=dict)
     dialler: bool = True
+    configs: dict[int, dict[int, dict[str, list[tuple[int, str]]]]] = field(default_factory=dict)
+    """Numbered lines of keepalived's configuration by table, pid of keepalived and path."""
 
 
 def parse_reading(text: str) -> IpvsReading:
@@ -111,7 +113,22 @@ def _add_sysctl(look: IpvsReading, pid: int, rest: list[str]) -> None:
     look.sysctls.setdefault(pid, {})[sanitize_text(rest[0], 60)] = sanitize_text(rest[1], 40)
 
 
+def _add_config_file(look: IpvsReading, pid: int, rest: list[str]) -> None:
+    files, path = look.configs.setdefault(pid, {}).setdefault(parse_number(rest[0]), {}), " ".join(rest[1:])
+    files.pop(path, None)  # a file that is included twice must be the last key again
+    files[path] = []
+
+
+def _add_config_line(look: IpvsReading, pid: int, rest: list[str]) -> None:
+    files = look.configs.get(pid, {}).get(parse_number(rest[0]))
+    if not files:
+        raise ParseError("a configuration line without a file")
+    next(reversed(files.values())).append((parse_number(rest[1]), " ".join(rest[2:])))
+
+
 _DETAILS = {
+    "file": _add_config_file,
+    "line": _add_config_line,
     "conn": _add_connections,
     "lasts": _add_lasting_flow,
     "cut": lambda look, pid, _rest: look.cut.add(pid),

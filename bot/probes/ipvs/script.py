@@ -7,7 +7,9 @@ has three sections: the namespaces, the rows of the tables, and lines of `KIND P
 
 from bot.core.visit.probe import Gather
 from bot.probes._container_files import READ_INSIDE
+from bot.probes._keepalived_files import define_readers
 from bot.probes._text import BARRED, SHOW_NETNS, list_namespace_files, require_tools
+from bot.probes.ipvs import keepalived
 
 MAX_TESTED_SERVERS = 8
 """Maximum number of suspicious real servers that get a test connection in one reading. For each service one more server
@@ -61,6 +63,22 @@ for pid in $tables; do
 done
 """
 
+# Only keepalived's parent process is read, and only if it has virtual servers: many run VRRP alone.
+_READ_KEEPALIVED = r"""
+read_virtual_servers() { # pid
+  read -r self comm state parent rest <"/proc/$1/stat" && ! grep -sqx keepalived "/proc/$parent/comm" || return 1
+  configuration=$(emit_configuration "$1")
+  printf '%s\n' "$configuration" | grep '^virtual_server' >/dev/null
+}
+print_configuration() { # table, pid
+  printf '%s\n' "$configuration" | awk -v of="$1 $2" '
+    sub(/^-- file [0-9]+ /, "") { print "file", of, $0; line = 0; next }
+    { line++ }
+    NF && ++printed > 20000 { print "line", of, line, "unresolved"; exit }
+    NF { print "line", of, line, $0 }'
+}
+"""
+
 _READ_SETTINGS = r"""
 inside='
 said=$(ipvsadm -Ln --timeout 2>&1) || said=${said:-no timeouts}
@@ -87,13 +105,12 @@ if [ "$SAMPLE" = 1 ]; then
   printf '%s\n' /proc/[0-9]*/comm | xargs grep -sxHE 'keepalived|ldirectord|kube-router|kube-proxy' | head -n 40 |
     while IFS=: read -r file name; do
       pid=${file#/proc/}; pid=${pid%/comm}
-      [ "$name" != keepalived ] || for file in /proc/"$pid"/root/etc/keepalived/*.conf; do
-        read_inside "$pid" "${file#/proc/"$pid"/root}" 1000000; echo
-      done | grep -qE '^[[:blank:]]*virtual_server' || continue
+      [ "$name" != keepalived ] || read_virtual_servers "$pid" || continue
       for table in $tables; do
         # processes of one namespace share its files, and everybody may compare them
         [ "/proc/$pid/net/dev" -ef "/proc/$table/net/dev" ] || continue
         echo "owner $table $name"
+        [ "$name" != keepalived ] || print_configuration "$table" "$pid"
         [ "$name" = kube-proxy ] || continue
         # addresses that it was told to leave alone, on its command line or in the configuration that this names
         words=$(tr '\0' '\n' <"/proc/$pid/cmdline")
@@ -210,6 +227,8 @@ def write_script(connections: int = MAX_CONNECTIONS) -> str:
         + list_namespace_files("ip_vs")
         + _TABLES
         + _COUNT_CONNECTIONS.replace("MOST", str(connections)).replace("SECONDS", str(MAX_SECONDS))
+        + define_readers(keepalived.FILTER, 2_000_000)
+        + _READ_KEEPALIVED
         + _READ_SETTINGS
         + _TEST_SERVERS.replace("MOST", str(MAX_TESTED_SERVERS))
     )

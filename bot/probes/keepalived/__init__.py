@@ -113,6 +113,11 @@ class VrrpInstance(Facts):
     """Whether the process was stopped, or its cgroup frozen, both at the beginning and at the end of the visit."""
     throttled: int
     """How often its cgroup used up its CPU quota during the visit (nr_throttled of cpu.stat)."""
+    realtime_denied: bool = False
+    """Whether its cgroup has no real-time budget (cpu.rt_runtime_us is 0, cgroup v1). The kernel then refuses real-time
+    scheduling, even to root."""
+    config: str = "keepalived.conf"
+    """Path of keepalived's main configuration file."""
 
 
 class KeepalivedFacts(PartialFacts):
@@ -242,6 +247,8 @@ def _build_instance(
         slices_since_start=last.runs.get(pid) if same else None,
         stopped=_is_stopped(first, pid) and _is_stopped(last, pid),
         throttled=max(0, last.throttled - first.throttled),
+        realtime_denied=pid in last.no_realtime,
+        config=sanitize_text(first.main.get(pid, "keepalived.conf"), 200),
     )
 
 

@@ -6,18 +6,13 @@ included files.
 
 import ipaddress
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from fnmatch import fnmatchcase
 
-from bot.core.visit.probe import ParseError
+from bot.probes._keepalived_files import MAX_DEPTH, MAX_FILES, MAX_LINES, read_statements
 
-MAX_DEPTH = 12
-MAX_LINES = 50_000
-MAX_FILES = 1_000
-"""Maximum number of files, and of lines that include files. Each such line is compared with every file name."""
-_VARIABLE = re.compile(r"\$\{?([A-Za-z_][A-Za-z0-9_]{0,63})\}?")
-_DEFINED = re.compile(r"\$([A-Za-z_][A-Za-z0-9_]{0,63})=(.{0,200})")
+__all__ = ["MAX_DEPTH", "MAX_FILES", "MAX_LINES", "VirtualRouter", "parse_routers"]
+
 _VIPS = frozenset({"virtual_ipaddress", "virtual_ipaddress_excluded"})
 _TRACKS = frozenset({"track_script", "track_process", "track_interface", "track_file", "track_bfd"})
 
@@ -49,13 +44,12 @@ def parse_routers(files: Mapping[str, str], main: str) -> list[VirtualRouter]:
 
     Raises ParseError when there are too many files.
     """
-    if len(files) > MAX_FILES:
-        raise ParseError(f"{len(files)} configuration files, more than the limit of {MAX_FILES}")
+    numbered = {name: list(enumerate(text.splitlines(), 1)) for name, text in files.items()}
     found: list[VirtualRouter] = []
     version = 2
     path: list[list[str]] = []
     here: VirtualRouter | None = None
-    for line in _expand_includes(files, main):
+    for line, _, _ in read_statements(numbered, main):
         if line == ["{"]:
             continue
         if line == ["}"]:
@@ -98,58 +92,6 @@ def _apply_setting(router: VirtualRouter, block: str, words: Sequence[str]) -> N
                 router.interval = _parse_seconds(rest)
             case "nopreempt":
                 router.preempt = False
-
-
-def _expand_includes(files: Mapping[str, str], main: str) -> Iterator[list[str]]:
-    """Return the words of each line, with included files in place. A line that opens a block ends in `{`."""
-    variables: dict[str, str] = {}
-    left, includes = MAX_LINES, MAX_FILES
-    names = sorted(files, reverse=True)
-    split: dict[str, list[str]] = {}
-
-    def opened(name: str) -> tuple[str, Iterator[str]]:
-        if name not in split:
-            split[name] = _split_at_braces(files.get(name, ""))
-        return name, iter(split[name])
-
-    stack = [opened(main)]
-    while stack:
-        path, lines = stack[-1]
-        line = next(lines, None)
-        left -= 1
-        if line is None or left < 0:
-            stack.pop()
-            continue
-        if defined := _DEFINED.fullmatch(line):
-            variables[defined[1]] = defined[2].strip()
-            continue
-        words = _VARIABLE.sub(lambda m: variables.get(m[1], ""), line).split()
-        if words and words[0].startswith("@"):
-            words = words[1:]  # `@ID`: a line for one configuration id only
-        if not words:
-            continue
-        if words[0].startswith("include") and len(words) > 1 and len(stack) < MAX_DEPTH:
-            includes -= 1
-            if includes < 0:
-                raise ParseError(f"more than {MAX_FILES} `include` lines in the configuration")
-            pattern = words[1] if words[1].startswith("/") else f"{path.rpartition('/')[0]}/{words[1]}"
-            under = {at for at, _ in stack}
-            stack += [opened(name) for name in names if name not in under and fnmatchcase(name, pattern)]
-            continue
-        yield words
-
-
-def _split_at_braces(text: str) -> list[str]:
-    """Split text into lines with at most one brace each, at the end: `name { x }` becomes three lines."""
-    lines = (line.split(" #", 1)[0].split(" !", 1)[0].replace('"', " ").strip() for line in text.splitlines())
-    parts: list[str] = []
-    for line in lines:
-        for piece in re.split(r"([{}])", line):
-            if piece == "{" and parts and not parts[-1].endswith(("{", "}")):
-                parts[-1] += " {"
-            elif piece.strip():
-                parts.append(piece.strip())
-    return parts
 
 
 def _parse_address(word: str) -> list[str]:

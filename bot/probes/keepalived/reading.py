@@ -62,6 +62,8 @@ class KeepalivedReading:
     pressure: int = 0
     throttled: int = 0
     frozen: bool = False
+    no_realtime: set[int] = field(default_factory=set)
+    """Processes whose cgroup has no real-time budget."""
     files: dict[int, dict[str, str]] = field(default_factory=dict)
     main: dict[int, str] = field(default_factory=dict)
 
@@ -159,6 +161,8 @@ def _parse_host_state(look: KeepalivedReading, lines: Sequence[str]) -> None:
                 look.throttled += parse_number(count)
             case ["frozen", "1"] | ["FROZEN"]:
                 look.frozen = True
+            case ["no-realtime", *pids]:
+                look.no_realtime.update(map(parse_number, pids))
 
 
 def _parse_links(look: KeepalivedReading, lines: Sequence[str]) -> None:

@@ -6,6 +6,7 @@ with a line `-- NAME`.
 
 from bot.core.visit.probe import Gather
 from bot.probes._container_files import READ_INSIDE
+from bot.probes._keepalived_files import DEFAULT_PATH, define_readers
 from bot.probes._text import STAT_LINES
 
 # Removes comments, passwords and all lines that may contain secrets before the text leaves the host. Also removes
@@ -40,8 +41,7 @@ SCRIPT = (
 nl='
 '
 set -- $PLAN; shift; pids="$*"
-own=/etc/keepalived/keepalived.conf
-files= links= fds= nets=
+files= links= fds= nets= no_realtime=
 for pid in $pids; do
   at=/proc/$pid
   files="$files $at/stat $at/status $at/schedstat $at/cgroup" links="$links $at/ns/net" fds="$fds $at/fd"
@@ -57,6 +57,7 @@ for pid in $pids; do
     esac
     case " $* " in *" $group/cpu.stat "*) continue ;; esac # parent and child share it, and it counts once
     set -- "$@" "$group/cpu.stat" "$group/cgroup.events" "$group/freezer.state"
+    ! grep -sqx 0 "$group/cpu.rt_runtime_us" || no_realtime="$no_realtime $pid"
   done <"/proc/$pid/cgroup"
 done
 echo "-- process"
@@ -65,6 +66,7 @@ echo "-- net"
 [ -z "$pids" ] || grep -sHE '^IpExt:|:0070 |^[0-9]+[[:space:]]|^[[:space:]]+[0-9A-F]{8} ' $nets
 echo "-- host"
 grep -shE '^(cpu |some |nr_throttled|frozen 1|FROZEN)' "$@"
+[ -z "$no_realtime" ] || echo "no-realtime$no_realtime"
 echo "-- links"
 spaces=
 if [ -n "$pids" ]; then
@@ -90,39 +92,11 @@ while [ $# -ge 2 ]; do
   shift 2
 done
 [ "$SAMPLE" = 1 ] || exit 0
-emit() ( # pid, pid whose files count (0: the host), path, depth; a subshell, because it recurses
-  [ "$4" -lt 4 ] && text=$(read_inside "$2" "$3" 200000) || return 0
-  echo "-- file $1 $3"
-  text=$(printf '%s\n' "$text" | awk '"""
-    + _FILTER
-    + r"""')
-  printf '%s\n' "$text"
-  set +f
-  root=/proc/$2/root; [ "$2" != 0 ] || root=
-  printf '%s\n' "$text" | while read -r word path rest; do
-    case $word in include*) ;; *) continue ;; esac
-    path=${path#\"}; path=${path%\"}
-    case $path in /*) ;; *) path=${3%/*}/$path ;; esac
-    for file in "$root"$path; do emit "$1" "$2" "${file#"$root"}" $(( $4 + 1 )); done
-  done
-)
-for pid in $pids; do
-  file=$own next=
-  for word in $(tr '\000' '\n' <"/proc/$pid/cmdline"); do
-    if [ -n "$next" ]; then file=$word next=; continue; fi
-    case $word in
-    -f | --use-file) next=1 ;;
-    --use-file=*) file=${word#*=} ;;
-    -f?*) file=${word#-f} ;;
-    esac
-  done
-  case $file in /*) ;; *) file=$(readlink "/proc/$pid/cwd")/$file ;; esac
-  # If the root of the process is not accessible, use the host's files, unless it is in a container or has exited.
-  view=$pid
-  [ -d "/proc/$pid/root/" ] || grep -qE '[0-9a-f]{64}' "/proc/$pid/cgroup" || ! grep -q . "/proc/$pid/cmdline" || view=0
-  emit "$pid" "$view" "$file" 0
-done
-[ -n "$pids" ] || emit 0 0 $own 0
+"""
+    + define_readers(_FILTER, 200_000)
+    + f"""
+for pid in $pids; do emit_configuration "$pid"; done
+[ -n "$pids" ] || emit 0 0 {DEFAULT_PATH} 0
 :
 """
 )

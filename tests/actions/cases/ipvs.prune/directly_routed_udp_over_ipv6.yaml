@@ -3,17 +3,17 @@ with:
   service: '[fd00:9::1]:53/udp'
   real_server: '[fd00:2::2]:53'
 card: |
-  take [fd00:2::2]:53 out of [fd00:9::1]:53/udp
-  No client is sent to [fd00:2::2]:53 any more.
+  remove [fd00:2::2]:53 from [fd00:9::1]:53/udp
+  IPVS stops sending new connections to [fd00:2::2]:53.
   - Change: [fd00:2::2]:53 of [fd00:9::1]:53/udp gets no new connections, and is removed once it has no active one
-  - Does: Sends nobody new to [fd00:2::2]:53.
-  - Does: Waits up to 45 seconds until its connections have ended. If they do not, all is undone.
-  - Does: Takes it out of the table.
+  - Does: Sets the weight of [fd00:2::2]:53 to 0, so it gets no new connections.
+  - Does: Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  - Does: Deletes it from the IPVS table.
   - Risk: medium
-  - Impact: connections through the other servers are not touched; runs only if nothing has changed for 60 seconds
+  - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
   - Does not fix: a saved table that is loaded at boot brings the server back
   - To keep it: Save the table again, if it is loaded from a file at boot.
-  Undo: put [fd00:2::2]:53 into [fd00:9::1]:53/udp again
+  Undo: add [fd00:2::2]:53 to [fd00:9::1]:53/udp again
   New clients are sent there as before.
   - Change: [fd00:2::2]:53 of [fd00:9::1]:53/udp is put back and gets new connections again (weight 5)
   - Risk: medium
@@ -35,7 +35,7 @@ plan:
     - "read -r up rest </proc/uptime; end=$((${up%.*} + $4))\nwhile :; do\n  active=$(ipvsadm -Ln \"$1\" \"$2\" |\
       \ awk -v server=\"$3\" '$1 == \"->\" && $2 == server { print $5 }')\n  [ \"${active:-0}\" -gt 0 ] || exit 0\n\
       \  read -r up rest </proc/uptime\n  [ \"${up%.*}\" -lt \"$end\" ] || {\n    echo \"$active connections are still\
-      \ active: weight 0 for longer will end them\"; exit 1; }\n  sleep 1\ndone"
+      \ active: the drain needs more time\"; exit 1; }\n  sleep 1\ndone"
     - sh
     - -u
     - '[fd00:9::1]:53'

@@ -3,15 +3,15 @@ with:
   service: 10.9.0.1:6379/tcp
   real_server: 10.0.2.3:80
 card: |
-  send nobody new to 10.0.2.3:80
-  New clients get another server, and the 3 open connections go on.
+  drain 10.0.2.3:80 (weight 1 → 0)
+  IPVS stops sending new connections to 10.0.2.3:80. Its 3 open connections continue.
   - Change: 10.0.2.3:80 of 10.9.0.1:6379/tcp gets no new connections (weight 0)
-  - Does: Sends nobody new to 10.0.2.3:80.
+  - Does: Sets the weight of 10.0.2.3:80 to 0, so it gets no new connections.
   - Risk: medium
-  - Impact: connections through the other servers are not touched; runs only if nothing has changed for 60 seconds
-  - Does not fix: the server stays in the table: remove it when its connections have ended; a saved table that is loaded at boot brings the server back
+  - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
+  - Does not fix: the server stays in the table with weight 0; a saved table that is loaded at boot brings the server back
   - To keep it: Save the table again, if it is loaded from a file at boot.
-  Undo: send new clients to 10.0.2.3:80 again
+  Undo: undrain 10.0.2.3:80 (weight 0 → 1)
   New clients are sent there as before.
   - Change: 10.0.2.3:80 of 10.9.0.1:6379/tcp gets new connections again (weight 1)
   - Risk: medium

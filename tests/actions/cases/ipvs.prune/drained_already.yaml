@@ -3,17 +3,17 @@ with:
   service: 10.9.0.1:6379/tcp
   real_server: 10.0.2.4:80
 card: |
-  take 10.0.2.4:80 out of 10.9.0.1:6379
-  No client is sent to 10.0.2.4:80 any more.
+  remove 10.0.2.4:80 from 10.9.0.1:6379
+  IPVS stops sending new connections to 10.0.2.4:80.
   - Change: 10.0.2.4:80 of 10.9.0.1:6379/tcp is removed once it has no active connection
-  - Does: Waits up to 45 seconds until its connections have ended. If they do not, all is undone.
-  - Does: Takes it out of the table.
+  - Does: Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  - Does: Deletes it from the IPVS table.
   - Risk: medium
-  - Impact: connections through the other servers are not touched; runs only if nothing has changed for 60 seconds
+  - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
   - Does not fix: a saved table that is loaded at boot brings the server back
   - To keep it: Save the table again, if it is loaded from a file at boot.
-  Undo: put 10.0.2.4:80 into 10.9.0.1:6379 again
-  It gets no clients until somebody gives it a weight.
+  Undo: add 10.0.2.4:80 to 10.9.0.1:6379 again
+  It gets no clients until its weight is raised.
   - Change: 10.0.2.4:80 of 10.9.0.1:6379/tcp is put back, and gets no new connections (weight 0)
   - Risk: medium
   - Impact: no traffic is interrupted
@@ -25,7 +25,7 @@ plan:
     - "read -r up rest </proc/uptime; end=$((${up%.*} + $4))\nwhile :; do\n  active=$(ipvsadm -Ln \"$1\" \"$2\" |\
       \ awk -v server=\"$3\" '$1 == \"->\" && $2 == server { print $5 }')\n  [ \"${active:-0}\" -gt 0 ] || exit 0\n\
       \  read -r up rest </proc/uptime\n  [ \"${up%.*}\" -lt \"$end\" ] || {\n    echo \"$active connections are still\
-      \ active: weight 0 for longer will end them\"; exit 1; }\n  sleep 1\ndone"
+      \ active: the drain needs more time\"; exit 1; }\n  sleep 1\ndone"
     - sh
     - -t
     - 10.9.0.1:6379

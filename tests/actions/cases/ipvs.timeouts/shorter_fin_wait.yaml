@@ -2,19 +2,19 @@ with:
   netns: host
   tcpfin: 30
 card: |
-  forget ended TCP connections sooner
-  IPVS remembers ended TCP connections for 30 seconds instead of 120.
+  set IPVS timeout tcpfin 120 → 30 s
+  IPVS expires connections in FIN_WAIT after 30 seconds.
   - Change: IPVS timeouts (tcp tcpfin udp) 900 120 300 -> 900 30 300 on the host
   - Risk: low
   - Impact: no open connection is interrupted
-  - Does not fix: connections that send nothing more keep the old time; lost after a reboot
+  - Does not fix: existing entries keep the old timeout until their next packet; lost after a reboot
   - To keep it: Run this at each boot: ipvsadm --set 900 30 300
-  Undo: remember ended TCP connections longer again
-  IPVS remembers ended TCP connections for 120 seconds instead of 30.
+  Undo: set IPVS timeout tcpfin 30 → 120 s
+  IPVS expires connections in FIN_WAIT after 120 seconds.
   - Change: IPVS timeouts (tcp tcpfin udp) 900 30 300 -> 900 120 300 on the host
   - Risk: low
   - Impact: no connection is interrupted; IPVS needs a little more memory
-  - Does not fix: connections that were forgotten meanwhile: they stay broken
+  - Does not fix: connections whose entries have expired stay broken
 plan:
   steps:
   - - ipvsadm

@@ -10,7 +10,7 @@ card: |
   - Risk: medium
   - Impact: keepalived goes before all other programs, on at most 95 % of a CPU
   - Does not fix: what uses up the CPUs; scripts that keepalived starts may still time out; lost when keepalived restarts
-  - To keep it: Set vrrp_rt_priority 50 in keepalived.conf.
+  - To keep it: Add "vrrp_rt_priority 50" to global_defs in /etc/keepalived/keepalived.conf.
   Undo: give keepalived its usual priority again
   It waits for a CPU like other programs.
   - Change: keepalived[25] in keepalived.service: scheduling rr -> other, no real-time priority

@@ -1,0 +1,119 @@
+"""Reads keepalived's configuration with its included files: the shell functions, and the tokenizer for their output."""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from fnmatch import fnmatchcase
+from typing import NamedTuple
+
+from bot.core.visit.probe import ParseError
+
+DEFAULT_PATH = "/etc/keepalived/keepalived.conf"
+MAX_DEPTH = 12
+MAX_LINES = 50_000
+MAX_FILES = 1_000
+"""Maximum number of files, and of lines that include files. Each such line is compared with every file name."""
+_VARIABLE = re.compile(r"\$\{?([A-Za-z_][A-Za-z0-9_]{0,63})\}?")
+_DEFINED = re.compile(r"\$([A-Za-z_][A-Za-z0-9_]{0,63})=(.{0,200})")
+
+_EMIT = r"""
+emit() ( # pid, pid whose files count (0: the host), path, depth; a subshell, because it recurses
+  [ "$4" -lt 4 ] && text=$(read_inside "$2" "$3" MAX_BYTES) || return 0
+  echo "-- file $1 $3"
+  text=$(printf '%s\n' "$text" | awk 'FILTER')
+  printf '%s\n' "$text"
+  set +f
+  root=/proc/$2/root; [ "$2" != 0 ] || root=
+  printf '%s\n' "$text" | grep '^include' | while read -r word path rest; do
+    path=${path#\"}; path=${path%\"}
+    case $path in /*) ;; *) path=${3%/*}/$path ;; esac
+    for file in "$root"$path; do emit "$1" "$2" "${file#"$root"}" $(( $4 + 1 )); done
+  done
+)
+"""
+_EMIT_CONFIGURATION = rf"""
+emit_configuration() ( # pid
+  file={DEFAULT_PATH} next=
+  for word in $(tr '\000' '\n' <"/proc/$1/cmdline"); do
+    if [ -n "$next" ]; then file=$word next=; continue; fi
+    case $word in -f | --use-file) next=1 ;; --use-file=*) file=${{word#*=}} ;; -f?*) file=${{word#-f}} ;; esac
+  done
+  case $file in /*) ;; *) file=$(readlink "/proc/$1/cwd")/$file ;; esac
+  # If the process's root is not accessible, its files are the host's, unless it is in a container or has exited.
+  view=$1
+  [ -d "/proc/$1/root/" ] || grep -qE '[0-9a-f]{{64}}' "/proc/$1/cgroup" || ! grep -q . "/proc/$1/cmdline" || view=0
+  emit "$1" "$view" "$file" 0
+)
+"""
+
+
+def define_readers(awk_filter: str, max_bytes: int) -> str:
+    """Return the shell functions `emit` and `emit_configuration`, which need `READ_INSIDE`.
+
+    They print `-- file PID PATH` and the filtered text for each file. The filter must remove secrets and keep `include`
+    lines.
+    """
+    return _EMIT.replace("MAX_BYTES", str(max_bytes)).replace("FILTER", awk_filter) + _EMIT_CONFIGURATION
+
+
+class Statement(NamedTuple):
+    """A setting, the head of a block (its last word is `{`), or a closing brace."""
+
+    words: list[str]
+    path: str
+    line: int
+
+
+def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str) -> Iterator[Statement]:
+    """Return the statements of a configuration, with included files in place and variables substituted.
+
+    `files` has the numbered lines by path. Raises ParseError when there are too many files.
+    """
+    if len(files) > MAX_FILES:
+        raise ParseError(f"{len(files)} configuration files, more than the limit of {MAX_FILES}")
+    variables: dict[str, str] = {}
+    left, includes = MAX_LINES, MAX_FILES
+    names = sorted(files, reverse=True)
+    split: dict[str, list[tuple[int, str]]] = {}
+
+    def opened(name: str) -> tuple[str, Iterator[tuple[int, str]]]:
+        if name not in split:
+            split[name] = _split_at_braces(files.get(name, ()))
+        return name, iter(split[name])
+
+    stack = [opened(main)]
+    while stack:
+        path, lines = stack[-1]
+        number, line = next(lines, (0, None))
+        left -= 1
+        if line is None or left < 0:
+            stack.pop()
+            continue
+        if defined := _DEFINED.fullmatch(line):
+            variables[defined[1]] = defined[2].strip()
+            continue
+        words = _VARIABLE.sub(lambda m: variables.get(m[1], ""), line).split()
+        if words and words[0].startswith("@"):
+            words = words[1:]  # `@ID`: a line for one configuration id only
+        if not words:
+            continue
+        if words[0].startswith("include") and len(words) > 1 and len(stack) < MAX_DEPTH:
+            includes -= 1
+            if includes < 0:
+                raise ParseError(f"more than {MAX_FILES} `include` lines in the configuration")
+            pattern = words[1] if words[1].startswith("/") else f"{path.rpartition('/')[0]}/{words[1]}"
+            under = {at for at, _ in stack}
+            stack += [opened(name) for name in names if name not in under and fnmatchcase(name, pattern)]
+            continue
+        yield Statement(words, path, number)
+
+
+def _split_at_braces(lines: Iterable[tuple[int, str]]) -> list[tuple[int, str]]:
+    """Split lines so that each has at most one brace, at the end: `name { x }` becomes three lines."""
+    parts: list[tuple[int, str]] = []
+    for number, line in lines:
+        for piece in re.split(r"([{}])", line.split(" #", 1)[0].split(" !", 1)[0].replace('"', " ")):
+            if piece == "{" and parts and not parts[-1][1].endswith(("{", "}")):
+                parts[-1] = parts[-1][0], parts[-1][1] + " {"
+            elif piece.strip():
+                parts.append((number, piece.strip()))
+    return parts

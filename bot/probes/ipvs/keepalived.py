@@ -1,0 +1,149 @@
+"""Finds the lines of keepalived's configuration that define real servers and IPVS timeouts."""
+
+import ipaddress
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from bot.core.text import sanitize_text
+from bot.probes._keepalived_files import MAX_DEPTH, Statement, read_statements
+from bot.probes.ipvs.tables import RealServerRow, SocketAddress
+
+# An allowlist, because checkers may contain credentials. It prints one line per input line to preserve line numbers,
+# and `unresolved` for templates that only keepalived can expand.
+FILTER = r"""
+  { sub(/(^|[ \t])[#!].*/, ""); sub(/^[ \t]*(@[^ \t]+[ \t]+)?/, ""); sub(/[ \t\r]+$/, "") }
+  /^include/ { print ($2 ~ /[{$]/ ? "unresolved" : $1 " " $2); next }
+  /^[$][A-Za-z0-9_]+=/ { print (/=[0-9a-fA-F]*[.:][0-9a-fA-F.: ]+$/ || (/=[0-9]+$/ && !/=....../) ? $0 : ""); next }
+  /^[$~]/ { print "unresolved"; next }
+  { gsub(/"[^"]*"/, "") }
+  /^((virtual|real|sorry)_server|lvs_timeouts|inhibit_on_failure|protocol|fwmark|track_file)/ ||
+  /^([A-Z]+_(CHECK|GET)|[0-9a-fA-F]*[.:][-0-9a-fA-F.:\/]+)([ \t{]|$)/ {
+    while (match($0, /[$][{][A-Za-z0-9_]+[}]/))
+      $0 = substr($0, 1, RSTART) substr($0, RSTART + 2, RLENGTH - 3) substr($0, RSTART + RLENGTH)
+    head = $0; sub(/[{}].*/, "", head); gsub(/[^{}]/, ""); print substr(head $0, 1, 200); kept = 1; next
+  }
+  /^[^{]/ { kept = 0 }
+  { gsub(/[$][{][^}]*[}]/, ""); gsub(/[^{}]/, ""); if (!kept) sub(/^[{]/, "block {"); print substr($0, 1, 200) }"""
+
+_CHECKER = re.compile(r"[A-Z]+_(CHECK|GET)|track_file")
+_IPV4_RANGE = re.compile(r"((?:\d{1,3}\.){3})(\d{1,3})-(?:\1)?(\d{1,3})")
+_MAX_ENTRIES = 100_000
+"""Groups multiply the real servers of a block by the addresses of the group."""
+
+
+@dataclass(slots=True)
+class _Block:
+    head: Statement
+    body: list["_Block"] = field(default_factory=list)
+
+    def find(self, *keywords: str) -> list["_Block"]:
+        return [one for one in self.body if one.head.words[0] in keywords]
+
+    def argument(self, index: int) -> str:
+        return next(iter(self.head.words[index : index + 1]), "")
+
+    @property
+    def place(self) -> str:
+        return f"{sanitize_text(self.head.path, 200)}:{self.head.line}"
+
+
+@dataclass(frozen=True, slots=True)
+class ConfiguredServer:
+    """A `real_server` or `sorry_server`. Places are `file:line`."""
+
+    port: int = 0
+    place: str = ""
+    check_place: str = ""
+    inhibits: bool = False
+
+
+@dataclass(slots=True)
+class LvsConfig:
+    """The IPVS part of one keepalived's configuration."""
+
+    pid: int
+    path: str
+    complete: bool
+    """Whether everything was understood. Only then does a missing server prove that keepalived does not manage it."""
+    timeouts_place: str = ""
+    servers: dict[tuple[str, str], list[ConfiguredServer]] = field(default_factory=dict)
+    """By name of the virtual service and IP address of the real server."""
+
+    def find_server(self, service: str, row: RealServerRow) -> ConfiguredServer | None:
+        """Return the entry behind a row of the kernel's table, if there is one."""
+        entries = self.servers.get((service, row.at.address), ())
+        # Without NAT, keepalived replaces the configured port with that of the service.
+        return next((one for one in entries if one.port == row.at.port or row.forward != "Masq"), None)
+
+
+def parse_config(pid: int, files: Mapping[str, Sequence[tuple[int, str]]]) -> LvsConfig:
+    """Parse the filtered files of one keepalived; the first is the main file. Raises ParseError."""
+    main = next(iter(files))
+    root, complete = _build_tree(read_statements(files, main))
+    config = LvsConfig(pid, sanitize_text(main, 200), complete=complete)
+    for section in root.body:
+        for line in section.find("lvs_timeouts"):
+            config.timeouts_place = line.place
+    groups = {group.argument(1): group for group in root.find("virtual_server_group")}
+    left = _MAX_ENTRIES
+    for block in root.find("virtual_server"):
+        try:
+            for service, address, server in _list_servers(block, groups):
+                config.servers.setdefault((service, address), []).append(server)
+                if (left := left - 1) < 0:
+                    config.complete = False
+                    return config
+        except (KeyError, ValueError):
+            config.complete = False
+    return config
+
+
+def _build_tree(statements: Iterable[Statement]) -> tuple[_Block, bool]:
+    """Return the nested blocks, and whether all braces match and nothing is unresolved."""
+    stack, complete = [_Block(Statement([""], "", 0))], True
+    for statement in statements:
+        words = statement.words
+        if words == ["}"] and len(stack) > 1:
+            stack.pop()
+        elif words in (["}"], ["unresolved"]) or len(stack) > MAX_DEPTH:
+            complete = False
+        elif words[-1] == "{":
+            stack.append(_Block(statement._replace(words=words[:-1] or ["block"])))
+            stack[-2].body.append(stack[-1])
+        else:
+            stack[-1].body.append(_Block(statement))
+    return stack[0], complete and len(stack) == 1
+
+
+def _list_servers(block: _Block, groups: Mapping[str, _Block]) -> Iterator[tuple[str, str, ConfiguredServer]]:
+    """Return service, address and entry for each server of a `virtual_server`. Raises KeyError or ValueError."""
+    protocol = next((line.argument(1).lower() for line in block.find("protocol")), "udp")
+    grouped = block.argument(1) == "group"
+    members = [one.head.words for one in groups[block.argument(2)].body] if grouped else [block.head.words[1:]]
+    inherited = _inhibits(block, default=False)
+    for server in block.find("real_server", "sorry_server"):
+        address = str(ipaddress.ip_address(server.argument(1)))
+        check = next((one.place for one in server.body if _CHECKER.fullmatch(one.head.words[0])), "")
+        inhibits = _inhibits(server, default=inherited)
+        for service, port in (one for words in members for one in _list_services(words, protocol)):
+            yield (
+                service,
+                address,
+                ConfiguredServer(int(server.argument(2) or 0) or port, server.place, check, inhibits),
+            )
+
+
+def _list_services(words: Sequence[str], protocol: str) -> Iterator[tuple[str, int]]:
+    """Return name and port for `ADDRESS [PORT]`, `FIRST-LAST [PORT]` or `fwmark N`. Raises ValueError."""
+    target, number, *_ = (*words, "0", "0")
+    if target == "fwmark":
+        yield f"mark {int(number)}", 0
+        return
+    span = _IPV4_RANGE.fullmatch(target)
+    for address in [f"{span[1]}{last}" for last in range(int(span[2]), int(span[3]) + 1)] if span else [target]:
+        yield f"{SocketAddress(str(ipaddress.ip_address(address)), int(number))}/{protocol}", int(number)
+
+
+def _inhibits(block: _Block, *, default: bool) -> bool:
+    return next((one.argument(1) not in ("off", "false", "no") for one in block.find("inhibit_on_failure")), default)

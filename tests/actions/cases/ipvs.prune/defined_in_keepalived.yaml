@@ -1,0 +1,20 @@
+with: {netns: host, service: "10.9.0.1:6379/tcp", real_server: "10.0.3.1:80"}
+owner: keepalived
+card: |
+  remove 10.0.3.1:80 from 10.9.0.1:6379
+  IPVS stops sending new connections to 10.0.3.1:80.
+  - Change: 10.0.3.1:80 of 10.9.0.1:6379/tcp gets no new connections, and is removed once it has no active one
+  - Does: Sets the weight of 10.0.3.1:80 to 0, so it gets no new connections.
+  - Does: Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  - Does: Deletes it from the IPVS table.
+  - Risk: medium
+  - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
+  - Does not fix: keepalived manages this server (/etc/lvs.conf:9) and puts it back on restart
+  - To keep it: Delete the real_server block at /etc/lvs.conf:9, and reload keepalived.
+  Undo: add 10.0.3.1:80 to 10.9.0.1:6379 again
+  New clients are sent there as before.
+  - Change: 10.0.3.1:80 of 10.9.0.1:6379/tcp is put back and gets new connections again (weight 1)
+  - Risk: medium
+  - Impact: they cannot connect if it still does not answer
+  - Does not fix: the reason why the server was stale
+plan: {takes: 45}

@@ -1,0 +1,105 @@
+"""The `ipvs` probe finds the lines of keepalived's configuration that define a real server, and leaks no secrets."""
+
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from bot.core.visit.probe import Reading
+from bot.probes._container_files import READ_INSIDE
+from bot.probes._keepalived_files import define_readers
+from bot.probes.ipvs import IpvsFacts, parse
+from bot.probes.ipvs.keepalived import FILTER
+from bot.probes.ipvs.script import _READ_KEEPALIVED
+
+TABLE = """\
+4026531840 1 41
+
+/proc/1/net/ip_vs:TCP  0A090001:0050 rr
+/proc/1/net/ip_vs:  -> 0A000202:0050      %s    1      0          0
+
+"""
+SERVER = "real_server 10.0.2.2 80 {\n}\n"
+
+
+def service(body: str = SERVER, head: str = "10.9.0.1 80") -> str:
+    return f"virtual_server {head} {{\n{body}protocol TCP\n}}\n"
+
+
+def send(place: Path, files: dict[str, str]) -> str:
+    """Return what the host prints for a configuration."""
+    for name, text in files.items():
+        (place / name).parent.mkdir(exist_ok=True)
+        (place / name).write_text(text)
+    main = 'configuration=$(emit 9 0 "$1/main.conf" 0); print_configuration 1 9'
+    script = READ_INSIDE + define_readers(FILTER, 100_000) + _READ_KEEPALIVED + main
+    done = subprocess.run(["sh", "-c", script, "sh", place], capture_output=True, text=True, check=True)
+    return done.stdout.replace(str(place), "")
+
+
+def read(place: Path, main: str, others: dict[str, str] | None = None, forward: str = "Masq") -> IpvsFacts:
+    table = TABLE % forward
+    first = table + send(place, {"main.conf": main, **(others or {})})
+    return parse([Reading(text=first, uptime=1.0), Reading(text=table, uptime=2.0)], {})
+
+
+@pytest.mark.parametrize(
+    ("main", "line"),
+    [
+        (service(), 2),
+        ("! comment\n\nvirtual_server 10.9.0.1 80\n{\n protocol TCP\n real_server 10.0.2.2 80 # {\n {\n }\n}\n", 6),
+        (service("real_server 10.0.2.2 {\n}\n"), 2),
+        (service("sorry_server 10.0.2.2 80\n"), 2),
+        ("$VIP=10.9.0.1\n$PORT=80\n" + service(head="${VIP} $PORT"), 4),
+        ("virtual_server_group web {\n10.9.0.0-3 80\nfwmark 8\n}\n" + service(head="group web"), 6),
+        ("virtual_server_group web {\n10.9.0.2 80\n}\n" + service(head="group web"), None),
+        (service(head="10.9.0.1 443"), None),
+        (service("real_server 10.0.2.2 8080 {\n}\n"), None),
+        (service().replace("TCP", "UDP"), None),
+        (service("#" + SERVER.replace("\n}", "\n#}")), None),
+    ],
+)
+def test_a_server_is_found_only_in_the_block_of_its_service(tmp_path: Path, main: str, line: int | None) -> None:
+    facts = read(tmp_path, main)
+    assert facts.real_servers[0].configured_at == (f"/main.conf:{line}" if line else "")
+    assert facts.tables["4026531840"].keepalived_config_complete
+
+
+def test_direct_routing_ignores_the_configured_port(tmp_path: Path) -> None:
+    facts = read(tmp_path, service("real_server 10.0.2.2 8080 {\n}\n"), forward="Route")
+    assert facts.real_servers[0].configured_at == "/main.conf:2"
+
+
+def test_includes_are_followed_into_a_block_which_passes_on_its_settings(tmp_path: Path) -> None:
+    main = "global_defs {\nlvs_timeouts tcpfin 900\n}\n" + service("inhibit_on_failure\ninclude servers/*.conf\n")
+    included = "\nreal_server 10.0.2.2 80 {\nweight 1\nHTTP_GET {\nurl {\npath /\n}\n}\n}\n"
+    facts = read(tmp_path, main, {"servers/web.conf": included})
+    (server,) = facts.real_servers
+    assert (server.configured_at, server.health_check_at) == ("/servers/web.conf:2", "/servers/web.conf:4")
+    assert server.inhibit_on_failure
+    assert facts.tables["4026531840"].timeouts_configured_at == "/main.conf:2"
+
+
+@pytest.mark.parametrize(
+    "main",
+    [
+        service("~SEQ(N, 1, 3) real_server 10.0.2.${N} 80 {\n}\n"),
+        service("real_server $UNDEFINED 80 {\n}\n"),
+        service("include {a,b}.conf\n"),
+        service(head="group undefined"),
+        "virtual_server 10.9.0.1 80 {\n",
+    ],
+)
+def test_a_configuration_that_is_not_understood_proves_no_absence(tmp_path: Path, main: str) -> None:
+    assert not read(tmp_path, main).tables["4026531840"].keepalived_config_complete
+
+
+def test_secrets_stay_on_the_host(tmp_path: Path) -> None:
+    check = (
+        'MISC_CHECK { misc_path /bin/check s3cret\nmisc_path "/bin/check {s3cret"\n}\nHTTP_GET {\npath /?s3cret\n}\n'
+    )
+    main = "$TOKEN=s3cret\n$KEY=deadbeef\nauthentication {\nauth_pass s3cret\n}\n"
+    sent = send(tmp_path, {"main.conf": main + service(f"real_server 10.0.2.2 80 {{ # s3cret\n{check}}}\n")})
+    assert "MISC_CHECK" in sent
+    assert "s3cret" not in sent
+    assert "deadbeef" not in sent
