@@ -24,6 +24,7 @@ findings:
     each: ipvs.suspects
     as: rs
     let:
+      owner: ipvs.tables[rs.netns].owner
       known: '"ipvs" in expect && rs.service in expect.ipvs'
       meant: known && rs.address in expect.ipvs[rs.service]
       # what Kubernetes says, where this host can ask it: an endpoint that is not ready may rightly be there
@@ -35,9 +36,9 @@ findings:
       # what speaks against calling it so, whatever speaks for it
       vetoed: meant || endpoint || rs.left_alone || rs.appeared || rs.accepted > 0
       # two independent signals; that the inventory or Kubernetes does not name it is decisive with any other
-      unnamed: unexpected || lacking
-      certain: (unexpected && lacking) || (unnamed && (another_port || (rs.syn_recv >= 5 && rs.established == 0)))
-      possible: rs.weight > 0 && rs.others_weighted > 0 && !vetoed && !certain && (unnamed || another_port)
+      certain: >-
+        (unexpected && lacking) || ((unexpected || lacking) && (another_port || (rs.syn_recv >= 5 && rs.established == 0)))
+      possible: rs.weight > 0 && rs.others_weighted > 0 && !vetoed && !certain && (unexpected || lacking || another_port)
       # where nothing was dialled no other server accepted either, which decides nothing: no && here
       refused: >-
         possible ? (rs.refused == null ? unknown(rs.not_tried) : rs.refused >= 2 && rs.sibling_accepts) : false
@@ -65,7 +66,7 @@ findings:
       established: rs.established
       syn_recv: rs.syn_recv
       others_with_weight: rs.others_weighted
-      owner: 'ipvs.tables[rs.netns].owner == "" ? "nobody known" : ipvs.tables[rs.netns].owner'
+      owner: 'owner == "" ? "nobody known" : owner'
       namespace: rs.netns_label
     say: >-
       {rs.netns_label}: {rs.service} still sends clients to {rs.address}, which
@@ -78,10 +79,12 @@ findings:
       + (unexpected ? "the inventory names the service without it; " : "")
       + (lacking ? "Kubernetes names the service without it; " : "")
       + (rs.refused != null && rs.refused > 0 ? "it refused " + string(rs.refused) + " connections from the director, while another real server accepted; " : "")}every
-      client that is sent there fails, the others do not notice. Whoever keeps the table
-      ({ipvs.tables[rs.netns].owner == "" ? "nobody that is known: it was made by hand" : ipvs.tables[rs.netns].owner})
-      has not taken it out: kube-proxy and kube-router do so at every sync, so one that survives means that they do not
-      sync. It is no fault of the network: a refusal comes from a host that answers.
+      client that is sent there fails, and the others are not affected.
+      {rs.health_check_at != "" ? "keepalived keeps it in service because its health check (" + rs.health_check_at + ") has not failed: it may be testing another port or address."
+      : rs.configured_at != "" ? "keepalived keeps it in service because " + rs.configured_at + " defines it without a health check."
+      : owner == "keepalived" && ipvs.tables[rs.netns].keepalived_config_complete ? "It is not in keepalived's configuration: it was added manually, or keepalived was not reloaded after an edit."
+      : owner in ["kube-proxy", "kube-router"] ? owner + " removes such servers at every sync, so it is not syncing."
+      : owner == "" ? "No known program manages the table." : owner + " manages the table and has not removed it."}
     harm: "1 in {rs.others_weighted + 1} clients of {rs.service} fails"
     relief: "{rs.service} serves every client again"
     short: "IPVS still sends clients to {rs.address}, which is not there any more."
@@ -102,19 +105,26 @@ findings:
       forward: {label: Forwarding}
       namespace: {label: Network namespace}
     by_hand:
-      - say: See its line in the table
-        run: "nsenter -t {netns.namespaces[rs.netns].pid} -n ipvsadm -Sn | grep -F {rs.address}"
       - say: >-
-          Send nobody new there: run ipvsadm with that line, -e instead of -a and -w 0 at the end. Once nobody is
-          connected, take it out with -d
+          {rs.configured_at == "" ? "" : "Delete the real_server block at " + rs.configured_at + ", then reload
+          keepalived, which removes the server"}
+        run: "kill -HUP {ipvs.tables[rs.netns].keepalived_pid}"
+      - say: '{rs.configured_at == "" ? "Drain the server (weight 0)" : ""}'
+        run: >-
+          nsenter -t {netns.namespaces[rs.netns].pid} -n ipvsadm -e {rs.service_option} {rs.service_address} -r {rs.address}
+          {rs.forward_option} -w 0
+      - say: '{rs.configured_at == "" ? "Delete it once it has no active connections" : ""}'
+        run: >-
+          nsenter -t {netns.namespaces[rs.netns].pid} -n ipvsadm -d {rs.service_option} {rs.service_address} -r {rs.address}
       - say: >-
-          {ipvs.tables[rs.netns].owner == "" ? "" : "See why " + ipvs.tables[rs.netns].owner + " does not bring the
-          table up to date"}
+          {owner in ["kube-proxy", "kube-router"] ? "Check the " + owner + " log for why it is not syncing the table"
+          : owner == "" || rs.configured_at != "" || ipvs.tables[rs.netns].keepalived_config_complete ? ""
+          : "If the configuration of " + owner + " defines the server, remove it there too"}
     explains: [ipvs-blackhole-real-server, ipvs-real-server-refuses, ipvs-differs-from-peers]
     offer:
       - action: ipvs.prune
         # a hand-made table that nobody says anything of may be meant as it is: told, but not offered to be changed
-        when: known || told || ipvs.tables[rs.netns].owner != ""
+        when: known || told || owner != ""
         with:
           netns: "{rs.netns}"
           service: "{rs.service}"
@@ -186,9 +196,12 @@ findings:
       - say: '{rs.accepted > 0 ? "See whether a strict reverse path filter (1) drops them here, or a firewall" : ""}'
         run: "nsenter -t {netns.namespaces[rs.netns].pid} -n sysctl -ar 'conf.*[.]rp_filter'"
       - say: >-
-          Until clients get answers, send nobody new there: run ipvsadm with its line, -e instead of -a and -w 0 at the
-          end
-        run: "nsenter -t {netns.namespaces[rs.netns].pid} -n ipvsadm -Sn | grep -F {rs.address}"
+          Drain the server (weight 0) until it answers{rs.health_check_at != "" ? ". keepalived restores the weight when
+          it restarts or the health check at " + rs.health_check_at + " recovers"
+          : rs.configured_at != "" ? ". keepalived restores the weight when it restarts" : ""}
+        run: >-
+          nsenter -t {netns.namespaces[rs.netns].pid} -n ipvsadm -e {rs.service_option} {rs.service_address} -r {rs.address}
+          {rs.forward_option} -w 0
     looks_like:
       - "A real server that refuses: those connections end at once and do not hang in SYN_RECV."
       - "A flood of forged SYNs: it fills every real server of the service alike."
@@ -242,9 +255,14 @@ findings:
       - say: Start the server, or see where it listens instead
         on: "{rs.address}"
         run: ss -ltnp
+      - say: Or drain it here (weight 0)
+        run: >-
+          nsenter -t {netns.namespaces[rs.netns].pid} -n ipvsadm -e {rs.service_option} {rs.service_address} -r {rs.address}
+          {rs.forward_option} -w 0
       - say: >-
-          Or take it out on purpose: run ipvsadm here with its line, -e instead of -a and -w 0 at the end
-        run: "nsenter -t {netns.namespaces[rs.netns].pid} -n ipvsadm -Sn | grep -F {rs.address}"
+          {rs.health_check_at != "" ? "Fix keepalived's health check at " + rs.health_check_at + ", which should have failed"
+          : rs.configured_at != "" ? "Add a TCP_CHECK to the real_server block at " + rs.configured_at + " and reload
+          keepalived, so that it removes the server automatically" : ""}
     looks_like:
       - "A stale entry: where the inventory or another port proves it, `ipvs-stale-real-server` says so."
       - "One refusal at a restart: at least two, and no connection accepted."
@@ -279,13 +297,20 @@ findings:
       weight: {label: Weight}
       connections: {label: Left, unit: connections}
       namespace: {label: Network namespace}
+    by_hand:
+      - say: >-
+          {rs.configured_at == "" ? "" : "Delete the real_server block at " + rs.configured_at + ", then reload
+          keepalived, which removes the server"}
+        run: "kill -HUP {ipvs.tables[rs.netns].keepalived_pid}"
     offer:
       - action: ipvs.prune
+        # The entry is harmless, and keepalived would add it again.
+        when: rs.configured_at == ""
         with:
           netns: "{rs.netns}"
           service: "{rs.service}"
           real_server: "{rs.address}"
-        say: Nobody is connected through it.
+        say: It has no connections.
     looks_like:
       - "A weight of 0 that is meant: without an entry in the inventory it is taken for that."
     sources:
@@ -371,7 +396,7 @@ findings:
       namespace: {label: Network namespace}
     by_hand:
       - say: To see the connections of one client or real server, list them at a quiet hour
-        run: ipvsadm -Lnc
+        run: "nsenter -t {netns.namespaces[id].pid} -n ipvsadm -Lnc"
     looks_like:
       - "A table that is large for its ended connections: `ipvs-tcpfin-timeout-long`."
     sources:
@@ -381,6 +406,10 @@ findings:
     title: Virtual service without a usable real server
     each: ipvs.services
     as: vs
+    let:
+      servers: ipvs.drained.filter(r, r.netns == vs.netns && r.service == vs.service)
+      inhibited: servers.filter(r, r.inhibit_on_failure && r.health_check_at != "")
+      owner: ipvs.tables[vs.netns].owner
     where: params.service == null || vs.service == params.service
     when: vs.real_servers > 0 && vs.weighted == 0
     severity: critical
@@ -394,8 +423,9 @@ findings:
       namespace: vs.netns_label
     say: "{vs.netns_label}: {vs.service}: all {vs.real_servers} real servers have weight 0, no new connection is made"
     because: >-
-      All of them are drained at once. kube-proxy 1.19 to 1.23 left weights at 0 after a restart (kubernetes#108319); a
-      drain of the whole service looks the same. Open connections go on.
+      {inhibited.size() > 0 ? "keepalived sets the weight to 0 while a server's health check fails (inhibit_on_failure)."
+      : "All of them are drained at once. kube-proxy 1.19 to 1.23 left weights at 0 after a restart (kubernetes#108319); a
+      drain of the whole service looks the same."} Open connections continue.
     harm: "{vs.service} accepts no new connection"
     relief: "{vs.service} accepts new connections again"
     short: >-
@@ -408,11 +438,17 @@ findings:
       scheduler: {label: Scheduler}
       namespace: {label: Network namespace}
     by_hand:
-      - say: See the lines of the service
-        run: "nsenter -t {netns.namespaces[vs.netns].pid} -n ipvsadm -Sn"
       - say: >-
-          {ipvs.tables[vs.netns].owner == "kube-proxy" ? "Restart kube-proxy of this node, which writes the table anew"
-          : "Send clients there again: run ipvsadm with each line, -e instead of -a and -w 1 at the end"}
+          {inhibited.size() == 0 ? "" : "Find out why the health check at " + inhibited[0].health_check_at + " fails.
+          keepalived restores the weight when it passes"}
+        run: journalctl -u keepalived --since=-1h | tail -n 20
+      - say: '{owner == "kube-proxy" ? "Restart kube-proxy on this node, which rewrites the table" : ""}'
+      - say: >-
+          {owner == "kube-proxy" || inhibited.size() > 0 ? ""
+          : "Restore the weight" + (vs.real_servers > 1 ? ", and repeat this for the other real servers" : "")}
+        run: >-
+          nsenter -t {netns.namespaces[vs.netns].pid} -n ipvsadm -e {servers[0].service_option}
+          {servers[0].service_address} -r {servers[0].address} {servers[0].forward_option} -w 1
     looks_like:
       - "One real server at weight 0 among others: that is a drain."
     sources:
@@ -425,6 +461,7 @@ findings:
     let:
       # an orchestrator keeps services without endpoints, and that is nothing out of the ordinary
       orchestrated: ipvs.tables[vs.netns].owner in ["kube-proxy", "kube-router", "docker swarm"]
+      checked: ipvs.tables[vs.netns].owner == "keepalived"
       meant: '"ipvs" in expect && vs.service in expect.ipvs && size(expect.ipvs[vs.service]) > 0'
     where: params.service == null || vs.service == params.service
     when: vs.real_servers == 0
@@ -457,9 +494,9 @@ findings:
       - say: >-
           {orchestrated ? "See why no pod of the service is ready. If other nodes send clients to some, restart "
           + ipvs.tables[vs.netns].owner + " of this node" : ""}
-      - say: '{orchestrated ? "" : "See whether health checks have taken its servers out"}'
+      - say: '{checked ? "Find out which health checks fail. keepalived adds each server again when its check passes" : ""}'
         run: journalctl -u keepalived --since=-1h | tail -n 20
-      - say: '{orchestrated ? "" : "Start the servers, or put them in (ipvsadm -a)"}'
+      - say: '{orchestrated || checked ? "" : "Start the servers, or add them (ipvsadm -a)"}'
     looks_like:
       - "A service of an orchestrator that has no endpoints: that is information, unless the inventory expects some."
     sources:
@@ -529,6 +566,8 @@ findings:
       meant: '"ipvs" in expect && vs.service in expect.ipvs ? expect.ipvs[vs.service] : []'
       spared: >-
         ipvs.real_servers.exists(r, r.netns == vs.netns && r.service == vs.service && (r.left_alone || r.appeared))
+      owner: ipvs.tables[vs.netns].owner
+      surplus: ipvs.real_servers.filter(r, r.netns == vs.netns && r.service == vs.service && r.address in extra)
       # of those that only this one has, which another sign speaks against as well
       doubted: >-
         ipvs.suspects.filter(r, r.netns == vs.netns && r.service == vs.service && r.address in extra && r.accepted == 0
@@ -579,15 +618,20 @@ findings:
       namespace: {label: Network namespace}
     by_hand:
       - say: >-
-          {ipvs.tables[vs.netns].owner == "" ? "See the table; nobody is known to keep it"
-          : "See why " + ipvs.tables[vs.netns].owner + " does not bring the table up to date, and restart it"}
+          {owner == "" ? "Compare the table with that of another director"
+          : owner == "keepalived" ? "Compare the table, keepalived's configuration and its health check results with
+          those of another director"
+          : "Find out why " + owner + " is not updating the table, and restart it"}
         run: "nsenter -t {netns.namespaces[vs.netns].pid} -n ipvsadm -Sn"
       - say: >-
-          {extra.size() == 0 ? "" : "Take out what is only here: run ipvsadm with its line, -e instead of -a and -w 0 at
-          the end. Once nobody is connected, the same line with -d and without -w"}
+          {surplus.size() == 0 ? "" : surplus[0].configured_at == "" ? "Drain " + surplus[0].address + " if it does not belong here"
+          : "Drain " + surplus[0].address + " if it does not belong here, and delete its real_server block at " + surplus[0].configured_at}
+        run: >-
+          nsenter -t {netns.namespaces[vs.netns].pid} -n ipvsadm -e {surplus[0].service_option}
+          {surplus[0].service_address} -r {surplus[0].address} {surplus[0].forward_option} -w 0
       - say: >-
-          {lacking.size() == 0 ? "" : "Put in what is missing here, with a line like those of the other directors
-          (ipvsadm -a)"}
+          {lacking.size() == 0 || owner != "" ? "" : "Add the missing servers: run ipvsadm with their lines from another
+          director's ipvsadm -Sn"}
     looks_like:
       - "Directors that each have servers of their own: then the others do not agree, and nothing is reported."
       - "Fewer directors in the run than must agree: nothing can be compared. Ask for their group."

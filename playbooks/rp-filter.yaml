@@ -52,9 +52,13 @@ findings:
       rp_filter_all: {label: net.ipv4.conf.all.rp_filter}
       namespace: {label: Network namespace}
     by_hand:
-      - say: See in the kernel's log whose packets they are; forged sources look the same
+      - say: Turn on logging of the dropped packets
         run: "nsenter -t {netns.namespaces[id].pid} -n sysctl -w net.ipv4.conf.all.log_martians=1"
-      - say: If both ways are meant to be the same, mend the route back to those sources instead of the filter
+      - say: Read their source addresses (after "src=" or "from"). Spoofed packets are dropped in the same way
+        run: dmesg -T | grep martian | tail
+      - say: Turn logging off again, because it can flood the kernel log
+        run: "nsenter -t {netns.namespaces[id].pid} -n sysctl -w net.ipv4.conf.all.log_martians=0"
+      - say: If routing should be symmetric, fix the route back to those sources instead of the filter
     explains: [ipvs-blackhole-real-server]
     offer:
       - action: sysctl.set
@@ -116,11 +120,13 @@ findings:
       rp_filter_all: {label: net.ipv4.conf.all.rp_filter}
       namespace: {label: Network namespace}
     by_hand:
-      - say: Let the kernel's log tell the sources
+      - say: Turn on logging of the dropped packets
         run: "nsenter -t {netns.namespaces[id].pid} -n sysctl -w net.ipv4.conf.all.log_martians=1"
-      - say: Read them after a minute
-        run: dmesg -T | grep -i martian | tail
-      - say: Add the route, if one is missing (often the default route). Forged sources need nothing
+      - say: Read their source addresses (after "src=" or "from")
+        run: dmesg -T | grep martian | tail
+      - say: Turn logging off again, because it can flood the kernel log
+        run: "nsenter -t {netns.namespaces[id].pid} -n sysctl -w net.ipv4.conf.all.log_martians=0"
+      - say: Add the missing route, often the default route. Spoofed sources need no action
     looks_like:
       - "Asymmetric routes: a strict filter drops those, a loose one does not."
     sources:

@@ -100,16 +100,17 @@ findings:
         on: '{i.pid == 0 ? "" : names[0]}'
         run: systemctl start keepalived
       - say: '{daemon_gone ? "" : "See on both whose adverts arrive (package tcpdump)"}'
-        run: "tcpdump -pnn -c 5 -i {i.interface} ip proto 112"
+        run: "timeout 10 tcpdump -lpnn -i {i.interface} proto 112"
       - say: >-
           {daemon_gone ? ""
           : ids_differ ? "Give both the same virtual_router_id in keepalived.conf"
           : !heard_here || !heard_there ? "Let VRRP through between them (224.0.0.18, IP protocol 112): look for a
           filter, a port that does not flood multicast, or IGMP snooping without a querier"
           : "Let protocol 112 in on both, and give them the same VRRP version, password and advert_int"}
-      - say: '{daemon_gone ? "" : "Until then, take the address off the one with lower priority"}'
+      # Deleting the address does not help: keepalived adds it again within seconds.
+      - say: '{daemon_gone ? "" : "Until then, stop keepalived on the router with the lower priority. This disables failover"}'
         on: '{i.priority < theirs[0].priority ? "" : names[0]}'
-        run: 'ip addr del $(ip -o addr show to {i.held[0]} | awk ''{{print $4,"dev",$2}}'')'
+        run: systemctl stop keepalived
     explains: [vrrp-adverts-late, vrrp-flapping]
     looks_like:
       - "Two sites that use the same address on networks of their own: they must share a network."
@@ -134,6 +135,7 @@ findings:
         && i.waited_since_start >= 0.8 * r.longest_stall + 0.0001 * double(i.slices_since_start))))
       throttled: mine.exists(i, i.throttled > 0)
       realtime: mine.exists(i, i.policy == "rr" || i.policy == "fifo" || i.policy == "deadline")
+      denied: mine.exists(i, i.realtime_denied)
     where: r.moves >= params.moves && r.flapping && r.cause == "stall"
     when: >-
       waited || (mine.exists(i, i.waited_since_start != null && i.slices_since_start != null) ? false
@@ -168,7 +170,9 @@ findings:
       ? "Its control group used up its CPU quota during this visit: something else in it eats what keepalived needs."
       : "Its control group used up no quota during this visit: the host's CPUs are busy with other work, or the
       quota is used up now and then."} {realtime ? "It is real-time already, so nothing is proposed: a real-time share
-      that is used up, or others of a higher priority, keep it waiting." : ""}
+      that is used up, or others of a higher priority, keep it waiting."
+      : denied ? "Its cgroup has no real-time budget (cpu.rt_runtime_us is 0), so the kernel refuses real-time priority,
+      and vrrp_rt_priority has no effect." : ""}
     harm: "connections through {r.addresses[0]} broke {r.moves} times in 10 min"
     relief: "connections through {r.addresses[0]} hold again"
     short: "keepalived gets no CPU for up to {r.longest_stall} seconds, so the other router takes over."
@@ -191,14 +195,16 @@ findings:
       - say: See what takes the CPUs
         run: top -b -n 1 | head -n 20
       - say: >-
-          Let keepalived run first for good: write "vrrp_rt_priority 50" into global_defs of keepalived.conf, then test
-          and load it
-        run: keepalived -t && systemctl reload keepalived
-      - say: Or give it more CPU, and a quota that it does not share
+          {realtime || denied ? "" : "Add \"vrrp_rt_priority 50\" to global_defs in " + mine[0].config + ", then reload
+          keepalived"}
+        run: systemctl reload keepalived
+      - say: >-
+          {realtime || denied ? "Give" : "Or give"} keepalived more CPU time: raise its CPU quota (CPUQuota=), or limit the
+          other processes
     explains: [vrrp-flapping, vrrp-adverts-late, vrrp-sender-silent, vrrp-split-brain]
     offer:
       - action: process.realtime
-        when: "!realtime"
+        when: "!realtime && !denied"
         with:
           pid: "{r.pid}"
           start_time: "{mine[0].start_time}"
@@ -325,22 +331,31 @@ findings:
       log: {label: Log}
       log_reaches_seconds: {label: Log goes back, unit: seconds}
     by_hand:
-      - say: See what keepalived says of each move
-        run: journalctl -u keepalived --since=-10min | tail -n 30
+      - say: '{keepalived_log.source == "journal" ? "Read what keepalived logged for each failover" : ""}'
+        run: journalctl --since=-10min -t Keepalived_vrrp | grep -v 'gratuitous ARP' | tail -n 30
+      - say: '{keepalived_log.source.startsWith("/") ? "Read what keepalived logged for each failover" : ""}'
+        run: "grep -F -e {r.name} -e 'timer expired' -e VRRP_Script {keepalived_log.source} | grep -v 'gratuitous ARP' | tail -n 30"
       - say: >-
-          {r.cause == "stall" ? "Give this host what it lacks: more CPU, or vrrp_rt_priority and vrrp_no_swap in
-          keepalived.conf. For a virtual machine, run the playbook vhost on its hypervisor"
-          : r.cause == "adverts" && stalled.size() > 0 ? "Give " + stalled.join(", ") + " more CPU, or vrrp_rt_priority
-          and vrrp_no_swap in keepalived.conf there"
+          {r.cause == "stall" && waited ? "Give keepalived more CPU time, or set vrrp_rt_priority in its global_defs"
+          : r.cause == "stall" ? "Find out what pauses this host: swapping (vrrp_no_swap in global_defs prevents that), a
+          frozen cgroup, or the hypervisor (snapshots, migrations)"
+          : r.cause == "adverts" && stalled.size() > 0 ? "Follow the steps for " + stalled.join(", ") + ", where
+          keepalived stalls"
           : r.cause == "adverts" || r.cause == "election" ? "Let VRRP through between them (224.0.0.18, IP protocol
           112): look for IGMP snooping without a querier, a filter, or a path that drops"
-          : r.cause == "check" || r.cause == "peer" ? "Mend what the check looks at, or let it fail only after several
-          tries (rise, fall)"
-          : r.cause == "interface" ? "Mend the link: cable, module, switch port"
+          : r.cause == "check" || r.cause == "peer" ? "Fix what the check tests, or raise fall and rise in its
+          vrrp_script block"
+          : r.cause == "interface" ? "Fix the link: cable, module, switch port"
           : r.cause == "refused" ? "Give both routers the same version, password, advert_int and addresses in
           keepalived.conf"
           : "Find who restarts keepalived: a configuration tool, a watchdog, a person"}
-      - say: Until then, nopreempt or a preempt_delay in keepalived.conf makes the moves fewer
+      # nopreempt does not help with missing adverts: the master never leaves its state, and wins the next election.
+      - say: >-
+          {r.cause in ["stall", "adverts", "election"] ? "Until then, raise advert_int so that three intervals outlast the
+          gaps. Reload all routers together: while their intervals differ, both hold the address"
+          : r.cause == "refused" ? ""
+          : "Until then, set preempt_delay 300 and state BACKUP in vrrp_instance " + r.name + " on all routers, so that a
+          recovered router waits before it takes the address back"}
     looks_like:
       - "One hand-over, or a planned one: moves are counted, and must still go on."
       - "A restart of keepalived: what the log tells of it counts as a hand-over."
@@ -424,7 +439,9 @@ findings:
       log: {label: Log}
     by_hand:
       - say: Nothing has to be done for one move. Ask whoever runs the hypervisor what was done to the guest at that time
-      - say: "If it comes back: a longer advert_int in keepalived.conf, on every router, outlasts such pauses"
+      - say: >-
+          If it recurs, raise advert_int so that three intervals outlast the pause. Reload all routers together: while
+          their intervals differ, both hold the address
     looks_like:
       - "Moves that go on: `vrrp-flapping`, which is critical."
       - "A late timer without a move: the pause was shorter than the other router waits."
@@ -501,13 +518,14 @@ findings:
       log: {label: Log}
     by_hand:
       - say: Count adverts on both hosts at once (package tcpdump). That tells the sender from the path
-        run: "tcpdump -pnn -i {r.interface} ip proto 112"
+        run: "timeout 30 tcpdump -lpnn -i {r.interface} proto 112"
       - say: >-
           {mine.exists(i, !i.joined) ? "Restart keepalived here, which joins the group again"
-          : stalled.size() > 0 ? "Give " + stalled.join(", ") + " more CPU, or vrrp_rt_priority in keepalived.conf
-          there"
+          : stalled.size() > 0 ? "Follow the steps for " + stalled.join(", ") + ", where keepalived stalls"
           : "If some are lost, look on the way for IGMP snooping without a querier, filters and drops"}
-      - say: To buy time, set a longer advert_int on all routers of the group
+      - say: >-
+          Until then, raise advert_int so that three intervals outlast the gaps. Reload all routers together: while their
+          intervals differ, both hold the address
     explains: [vrrp-flapping]
     looks_like:
       - "A sender that stalls: where it was read in the same run, its own log says so and it is named."
@@ -570,14 +588,14 @@ findings:
       cpu_steal: {label: Taken by the hypervisor, unit: share}
       namespace: {label: Network namespace}
     by_hand:
-      - say: '{i.stopped ? "Let it go on. If its control group is frozen, thaw that (systemctl thaw, docker unpause)" : ""}'
+      - say: '{i.stopped ? "Resume the process. If its cgroup is frozen, thaw it (systemctl thaw, docker unpause)" : ""}'
         run: "kill -CONT {i.pid}"
       - say: '{asleep && !i.stopped ? "See what takes the CPUs, and give keepalived more (CPUQuota= of its service)" : ""}'
         run: top -b -n 1 | head -n 20
-      - say: '{asleep ? "" : "Find the rule that keeps protocol 112 from leaving, or the route for 224.0.0.18"}'
-        run: nft list ruleset; ip route get 224.0.0.18
+      - say: '{asleep ? "" : "Find the firewall rule that drops outgoing IP protocol 112 (VRRP)"}'
+        run: nft list ruleset || iptables-save
       - say: See whether adverts leave (package tcpdump)
-        run: "tcpdump -pnn -c 5 -i {i.interface} ip proto 112"
+        run: "timeout 10 tcpdump -lpnn -i {i.interface} proto 112"
     explains: [vrrp-split-brain, vrrp-flapping]
     looks_like:
       - "A router that is backup: it sends nothing, and is left out."
@@ -628,7 +646,7 @@ findings:
     by_hand:
       - say: "See what fails, here and on {mates}"
         run: journalctl -u keepalived | tail -n 20
-      - say: Mend that on one of them, an interface without a link or a health check as a rule
+      - say: Fix it on one of them. The usual cause is an interface without carrier or a failing health check
     looks_like:
       - "Hosts of the group that were not read: then it is unknown."
       - "An election under way: it takes about three advert intervals; ask again."
@@ -670,8 +688,11 @@ findings:
       addresses: {label: Addresses}
       interface: {label: Interface}
     by_hand:
-      - say: If it was not stopped on purpose, test its configuration and start it
-        run: keepalived -t && systemctl start keepalived
+      # Not `keepalived -t && …`: the test also fails on warnings, such as scripts without enable_script_security.
+      - say: Unless it was stopped on purpose, start it
+        run: systemctl start keepalived
+      - say: If it does not start, check its configuration
+        run: keepalived -t
       - say: '{i.held.size() > 0 ? "If it is to stay stopped, take the address away" : ""}'
         run: 'ip addr del $(ip -o addr show to {i.held[0]} | awk ''{{print $4,"dev",$2}}'')'
     explains: [vrrp-split-brain]

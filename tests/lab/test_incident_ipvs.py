@@ -24,6 +24,7 @@ from bot.demo.fleet.faults.ipvs import EMPTY_CONNECTION_TABLE
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.probes.ipvs.script import write_script
 from tests.lab.books import shipped
+from tests.lab.director import calls, servers
 from tests.lab.doctor import ALICE, BOB, Doctor, doctor, found
 from tests.lab.footprint import check_that_playbooks_change_nothing
 
@@ -33,15 +34,6 @@ pytestmark = [
     pytest.mark.usefixtures("healed"),
     pytest.mark.timeout(600),
 ]
-
-CALL = """\
-import socket, sys
-for _ in range(int(sys.argv[3])):
-    try:
-        print(socket.create_connection((sys.argv[1], int(sys.argv[2])), timeout=1).recv(64).decode().strip())
-    except OSError as error:
-        print(type(error).__name__)
-"""
 
 # A connection that stays open, and is checked at the end.
 HOLD = """\
@@ -53,13 +45,6 @@ while not os.path.exists("/run/held.ask"):
 held.send(b"bye\\n")
 print("answered" if held.recv(64) else "closed", flush=True)
 """
-
-
-async def calls(fleet: Fleet, port: int, count: int = 8) -> Counter[str]:
-    """Return what a client of the service receives on each connection."""
-    words = fleet.fill("@NET@.220"), str(port), str(count)
-    said = await fleet.sh("client-1", '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$@"', CALL, *words)
-    return Counter(said.split())
 
 
 async def both(fleet: Fleet, port: int) -> set[str]:
@@ -83,12 +68,6 @@ async def held_open(fleet: Fleet, port: int) -> AsyncIterator[list[str]]:
         "client-1", ". /etc/netdiag-demo/load.sh; touch /run/held.ask; becomes '! kill -0 $(cat /run/held.pid)'"
     )
     heard += (await fleet.sh("client-1", "cat /run/held.out")).splitlines()
-
-
-async def servers(fleet: Fleet, port: int) -> dict[str, tuple[str, ...]]:
-    """Return the real servers of a service with forwarding method and weight, from the kernel's table."""
-    rows = await fleet.sh("lb-1", f"ipvsadm -Sn | grep -- '-a -t {fleet.fill('@NET@.220')}:{port} '")
-    return {words[4]: tuple(words[5:]) for words in map(str.split, rows.splitlines())}
 
 
 async def put_back(netdiag: Doctor, change: str) -> bool:

@@ -84,6 +84,8 @@ async def test_a_starved_master_is_named_made_real_time_and_proved_cured(here: D
     assert (await fleet.sh("gw-1", f"chrt -p {pid}")).splitlines()[0].endswith("SCHED_OTHER")
     assert await run_delay(fleet, pid) > 2
 
+    await check_refusal_without_a_realtime_budget(here, pid)
+
     report = await until(lambda: offering(here))
     proposal = offered(report, "vrrp-starved", "process.realtime")
     record = await here.carry(proposal)
@@ -105,6 +107,19 @@ async def test_a_starved_master_is_named_made_real_time_and_proved_cured(here: D
     again = await look(here)
     assert {one.id for host in again.values() for one in host.findings} <= {"vrrp-moved"}, "that was before"
     assert {"vrrp-starved", "vrrp-flapping"} <= set(again["gw-1"].healthy)
+
+
+async def check_refusal_without_a_realtime_budget(here: Desk, pid: int) -> None:
+    """Only cgroup v1 on a kernel with CONFIG_RT_GROUP_SCHED has such a budget. It is 0 in the groups of systemd."""
+    budget = await here.fleet.sh("gw-1", 'ls "$(cat /run/ration)/cpu.rt_runtime_us" 2>/dev/null || :')
+    if not budget:
+        return
+    await here.fleet.sh("gw-1", f"echo 0 >{budget}")
+    assert "not permitted" in await here.fleet.sh("gw-1", f"! chrt --rr --pid 50 {pid} 2>&1")
+    hosts = await seen(here, ("gw-1", "vrrp-starved"))
+    assert "cpu.rt_runtime_us is 0" in str(finding(hosts, "gw-1", "vrrp-starved"))
+    assert not hosts["gw-1"]["proposals"]
+    await here.fleet.sh("gw-1", f"echo {ration.REALTIME} >{budget}")
 
 
 async def offering(here: Desk) -> HostReport | None:

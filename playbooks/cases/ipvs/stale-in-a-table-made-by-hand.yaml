@@ -4,7 +4,7 @@ expect:
   status: critical
   findings:
     - id: ipvs-stale-real-server
-      cause: "nobody that is known: it was made by hand"
+      cause: "No known program manages the table"
       evidence: {inventory: says nothing of the service, owner: nobody known}
     - id: ipvs-real-server-refuses
       explained_by: ipvs-stale-real-server

@@ -36,6 +36,6 @@ expect:
   findings:
     - id: ipvs-stale-real-server
       scope: {real_server: "172.26.6.185:80"}
-      cause: "so one that survives means that they do not sync"
+      cause: "kube-proxy removes such servers at every sync, so it is not syncing"
       offers: [{action: ipvs.prune}]
     - {id: ipvs-real-server-refuses, explained_by: ipvs-stale-real-server}

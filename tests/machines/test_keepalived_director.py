@@ -1,0 +1,191 @@
+"""IPVS fixes and manual steps on a director whose table is managed by a real keepalived.
+
+The director is the lab's user-mode Linux guest, because a booted machine shares a kernel that may lack IPVS. These
+tests wait for real health checks and drains, which takes too long for the default run.
+"""
+
+import asyncio
+import re
+from collections.abc import AsyncIterator
+from dataclasses import dataclass
+
+import pytest
+import pytest_asyncio
+
+from bot.core.change.approval import ChangeState, Effect
+from bot.core.report.report import Finding
+from bot.demo import Fleet
+from bot.demo.fleet import faults
+from tests.lab.conftest import lab
+from tests.lab.director import calls, servers
+from tests.lab.doctor import Doctor, doctor, found, proposal
+
+pytestmark = pytest.mark.asyncio(loop_scope="module")
+
+MAIN, INCLUDED = "/etc/keepalived/keepalived.conf", "/etc/keepalived/conf.d/cache.conf"
+GLOBALS = "global_defs {\n    script_user root\n%s\n}\ninclude conf.d/*.conf\n"
+SERVICE = """\
+# The block of the stale server starts on line 9.
+virtual_server @NET@.220 7000 {
+    delay_loop 1
+    lb_algo rr
+    lb_kind NAT
+    protocol TCP
+    real_server @BACK@.222 6379 {
+    }
+%s
+}
+"""
+STALE = "real_server @BACK@.223 8000 {\n%s\n}"
+CHECK = 'MISC_CHECK {\n misc_path "/usr/bin/test -e /run/healthy"\n}'
+STOP = """\
+[ ! -e /run/keepalived.pid ] || { kill "$(cat /run/keepalived.pid)"; becomes '! pgrep -x keepalived -r R,S,D'; }
+"""
+START = """\
+touch /run/healthy
+setsid keepalived -n -l </dev/null >>/var/log/keepalived.out 2>&1 &
+becomes 'ipvsadm -Sn | grep -q ":7000 -r"'
+"""
+RELOAD = 'kill -HUP "$(cat /run/keepalived.pid)"; sleep 3'
+
+
+@dataclass(frozen=True)
+class Director:
+    fleet: Fleet
+    netdiag: Doctor
+
+    async def sh(self, script: str, *words: str) -> str:
+        return await self.fleet.sh("lb-1", ". /etc/netdiag-demo/load.sh\n" + self.fleet.fill(script), *words)
+
+    async def start(self, server: str = "", setting: str = "") -> None:
+        write = f'mkdir -p /etc/keepalived/conf.d; printf %s "$1" >{MAIN}; printf %s "$2" >{INCLUDED}\n'
+        await self.sh(write + START, GLOBALS % setting, self.fleet.fill(SERVICE % server))
+
+    async def stale_weight(self) -> str | None:
+        row = (await servers(self.fleet, 7000)).get(self.fleet.fill("@BACK@.223:8000"))
+        return row and row[-1]
+
+    async def becomes(self, weight: str) -> None:
+        await self.sh(f"becomes 'ipvsadm -Sn | grep -q \":7000 -r .*:8000 -m -w {weight}\"'")
+
+    async def serves_everyone(self) -> bool:
+        return await calls(self.fleet, 7000) == {"hello": 8}
+
+    async def finding(self, name: str) -> Finding:
+        return found(await self.netdiag.look("lb-1", "ipvs"), name)
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="module")
+async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet]:
+    async for running in lab(tmp_path_factory, ["ipvs"]):
+        yield running
+
+
+@pytest_asyncio.fixture(loop_scope="module")
+async def director(fleet: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Director]:
+    async with doctor(fleet, tmp_path_factory.mktemp("state")) as netdiag:
+        here = Director(fleet, netdiag)
+        yield here
+        await here.sh(STOP)
+        await faults.heal_all_faults(fleet)
+
+
+async def test_a_configured_server_returns_on_restart_until_its_block_is_deleted(director: Director) -> None:
+    await director.start(STALE % "")
+    assert not await director.serves_everyone()
+    report = await director.netdiag.look("lb-1", "ipvs")
+    card = proposal(report, "ipvs-stale-real-server")
+    assert card.not_fixed == f"keepalived manages this server ({INCLUDED}:9) and puts it back on restart"
+    record = await director.netdiag.cure(report, "ipvs-stale-real-server")
+    assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
+    await director.sh(RELOAD)
+    assert await director.serves_everyone()
+    await director.sh(STOP + START)
+    await director.becomes("1")
+
+    (step,) = (await director.finding("ipvs-stale-real-server")).by_hand
+    assert f"{INCLUDED}:9" in step.say
+    await director.sh(f"sed -i 9,11d {INCLUDED}; {step.run}; becomes '! ipvsadm -Sn | grep -q :8000'")
+    await director.sh(STOP + START)
+    assert await director.serves_everyone()
+
+
+async def test_a_removal_is_not_reported_as_a_fix_if_the_health_check_puts_the_server_back(director: Director) -> None:
+    await director.start(STALE % CHECK)
+    report = await director.netdiag.look("lb-1", "ipvs")
+    assert f"its health check ({INCLUDED}:10) recovers" in proposal(report, "ipvs-stale-real-server").not_fixed
+    async with asyncio.TaskGroup() as tasks:
+        applying = tasks.create_task(director.netdiag.cure(report, "ipvs-stale-real-server"))
+        while await director.stale_weight() and not applying.done():
+            await asyncio.sleep(1)
+        await director.sh("rm /run/healthy; sleep 5; touch /run/healthy")
+    record = applying.result()
+    assert record.state is not ChangeState.DONE
+    assert "back into service" in record.reason
+    assert await director.stale_weight() == "1"
+
+
+async def test_a_server_with_inhibit_on_failure_is_drained_and_left_to_keepalived(director: Director) -> None:
+    await director.start(STALE % f"inhibit_on_failure\n{CHECK}")
+    report = await director.netdiag.look("lb-1", "ipvs")
+    record = await director.netdiag.cure(report, "ipvs-stale-real-server")
+    assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
+    assert await director.stale_weight() == "0"
+    assert await director.serves_everyone()
+    await director.sh("rm /run/healthy; sleep 5; touch /run/healthy")
+    await director.becomes("1")
+
+
+async def test_the_printed_commands_remove_a_server_that_keepalived_does_not_know(director: Director) -> None:
+    await director.start()
+    await director.sh("ipvsadm -a -t @NET@.220:7000 -r @BACK@.223:8000 -m")
+    report = await director.netdiag.look("lb-1", "ipvs")
+    assert f"it is not in {MAIN} or its includes" in proposal(report, "ipvs-stale-real-server").not_fixed
+    drain, delete = found(report, "ipvs-stale-real-server").by_hand
+    assert drain.run in [step.run for step in found(report, "ipvs-real-server-refuses").by_hand]
+    await director.sh(drain.run)
+    assert (await servers(director.fleet, 7000))[director.fleet.fill("@BACK@.223:8000")] == ("-m", "-w", "0")
+    assert await director.serves_everyone()
+    await director.sh(f"{delete.run}; {RELOAD}")
+    assert await director.stale_weight() is None
+
+
+async def test_the_printed_command_restores_a_drained_service(director: Director) -> None:
+    await director.start()
+    await director.sh("ipvsadm -e -t @NET@.220:7000 -r @BACK@.222:6379 -m -w 0")
+    assert not await director.serves_everyone()
+    (restore,) = (await director.finding("ipvs-no-weight")).by_hand
+    await director.sh(restore.run)
+    assert await director.serves_everyone()
+
+
+@pytest.mark.parametrize(
+    ("setting", "place", "after_reload"),
+    [("lvs_timeouts tcpfin 900", f"{MAIN}:3", "900 900 300"), ("", f"global_defs in {MAIN}", "900 30 300")],
+)
+async def test_the_line_that_the_card_names_makes_a_timeout_last(
+    director: Director, setting: str, place: str, after_reload: str
+) -> None:
+    await director.start(setting=setting)
+    await faults.cause_fault(director.fleet, "long-fin-timeout")
+    report = await director.netdiag.look("lb-1", "ipvs")
+    record = await director.netdiag.cure(report, "ipvs-tcpfin-timeout-long")
+    assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
+    plan = record.change.plan
+    assert ("keepalived resets the timeouts on reload" in plan.not_fixed) == bool(setting)
+    assert (await director.sh(f"{RELOAD}; ipvsadm -Ln --timeout")).endswith(after_reload)
+
+    assert place in plan.keep
+    (line,) = re.findall(r'"(.*)"', plan.keep)
+    await director.sh(f"sed -i '3c {line}' {MAIN}\n{STOP}ipvsadm --set 900 120 300\n{START}")
+    assert (await director.sh("ipvsadm -Ln --timeout")).endswith("900 30 300")
+
+
+async def test_the_printed_commands_show_the_source_that_rp_filter_drops(director: Director) -> None:
+    """web-3 shares this machine's kernel. The guest's kernel cannot log martians (no CONFIG_IP_ROUTE_VERBOSE)."""
+    fleet = director.fleet
+    await faults.cause_fault(fleet, "strict-rp-filter")
+    start, read, stop, _ = found(await director.netdiag.look("web-3", "rp-filter"), "rp-filter-drops").by_hand
+    logged = await fleet.sh("web-3", f"{start.run}; sleep 8; {read.run}; {stop.run}")
+    assert fleet.fill("@NET@.225") in logged
+    assert await fleet.sh("web-3", "sysctl -n net.ipv4.conf.all.log_martians") == "0"
