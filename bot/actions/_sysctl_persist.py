@@ -21,6 +21,12 @@ REPLACE_FILE = """[ "$(cat "$1")" != "$3" ] || printf '%s\\n' "$2" >"$1"; [ "$(c
 """sh: replaces line $3, the whole of file $1, with line $2. Fails if somebody else has changed the file meanwhile."""
 READ_FILE = 'if [ -e "$1" ]; then cat "$1"; else echo absent; fi'
 
+_COMPARE_NETNS = (
+    'own=$(readlink /proc/self/ns/net) init=$(readlink /proc/1/ns/net); [ "$own" = "${init:-$own}" ] && echo host'
+)
+IN_HOST_NETNS = HostCheck(about="network namespace of the login", argv=("sh", "-c", _COMPARE_NETNS), expect="host")
+"""Does not name the inode: a reboot may change it, and a persistent change can still be rolled back afterwards."""
+
 
 @dataclass(frozen=True, slots=True)
 class DropIn:

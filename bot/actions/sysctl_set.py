@@ -16,7 +16,7 @@ from bot.actions._common import (
     require_facts_of_namespace,
 )
 from bot.actions._sysctl_offer import judge_offered_setting, judge_setting
-from bot.actions._sysctl_persist import DropIn, describe_reset, is_set_at_boot, plan_drop_in
+from bot.actions._sysctl_persist import IN_HOST_NETNS, DropIn, describe_reset, is_set_at_boot, plan_drop_in
 from bot.actions._sysctl_values import (
     check_forbidden,
     check_value,
@@ -179,7 +179,7 @@ def _build_plan(
     params: SysctlSet, space: Namespace, values: tuple[str, str], sockets: SockstatFacts | None, snapshot: Snapshot
 ) -> Plan | Refused:
     key, (old, value), owner = params.key, values, name_owner(space, snapshot)
-    enter, target = enter_namespace(space)
+    enter, target = ((), (IN_HOST_NETNS,)) if params.persist else enter_namespace(space)
     # core/trends/drift.py finds the key and the label in these words
     read = HostCheck(about=f"{key} in {space.label}", argv=(*enter, "sysctl", "-n", key), expect=old)
     where = describe_place(space.label, space.id)

@@ -124,6 +124,12 @@ def test_persist_wins_against_sysctl_conf_and_the_file_of_an_older_release(tmp_p
     assert "/etc/sysctl.conf:3 sets 128 if someone runs `sysctl -p`" in planned.not_fixed
 
 
+def test_the_rollback_of_a_persistent_change_does_not_depend_on_this_boot(tmp_path: Path) -> None:
+    planned = plan(tmp_path, SYSTEMD, persist=True)
+    assert isinstance(planned, Plan)
+    assert not [check for check in (*planned.precondition, *planned.verify) if check.expect.startswith("net:[")]
+
+
 def test_a_conntrack_key_is_persistent_only_if_the_module_is_loaded_first(tmp_path: Path) -> None:
     params = {"key": "net.netfilter.nf_conntrack_max", "value": "524288", "persist": True}
     refused = plan(tmp_path, {**SYSTEMD, "/sys/module/nf_conntrack/initstate": "live"}, "dash", **params)
