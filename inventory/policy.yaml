@@ -18,8 +18,8 @@ rules:                        # the first rule that matches host, risk and actio
   # actions (optional): action names or globs; approve: never refuses
   # - {hosts: "db-*", risk: [medium, high], actions: [process.terminate, "service.*"], approve: never}
   - {hosts: all, risk: [low, medium], approve: {people: 1, from: [net-oncall], ttl: 30m}}
-  # a reload cannot be taken back, so it counts as high; it drops no connections, so one person may do
-  - {hosts: all, risk: [high], actions: [service.reload], approve: {people: 1, from: [net-oncall], ttl: 30m}}
+  # restarting a service is high risk, but it is part of routine fixes, so one approval is enough
+  - {hosts: all, risk: [high], actions: [service.reload, service.restart], approve: {people: 1, from: [net-oncall], ttl: 30m}}
   - {hosts: all, risk: [high], approve: {people: 2, from: [net-oncall], ttl: 15m}}
 
 # The highest risk at which somebody's vote counts for a change that they asked for themselves: never, low, medium,

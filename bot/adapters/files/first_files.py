@@ -117,6 +117,7 @@ def write_policy(people: Sequence[FirstPerson]) -> str:
     """The text of policy.yaml: who may approve, as strict as so many people can be."""
     alone, team = len(people) == 1, len(people) >= _TEAM
     high = {"people": 2 if team else 1, "from": [GROUP], "ttl": "15m"}
+    one = write_value({"people": 1, "from": [GROUP], "ttl": "30m"})
     named = []
     for person in people:
         ids = {"slack": person.slack[0] if len(person.slack) == 1 else list(person.slack), "terminal": person.terminal}
@@ -134,7 +135,9 @@ def write_policy(people: Sequence[FirstPerson]) -> str:
         f"  {GROUP}: {write_value([person.name for person in people])}",
         "",
         _comment("rules:", "the first rule that matches host, risk and action answers; none matches: refused"),
-        f"  - {{hosts: all, risk: [low, medium], approve: {{people: 1, from: [{GROUP}], ttl: 30m}}}}",
+        f"  - {{hosts: all, risk: [low, medium], approve: {one}}}",
+        "  # restarting a service is high risk, but it is part of routine fixes, so one approval is enough",
+        f"  - {{hosts: all, risk: [high], actions: [service.reload, service.restart], approve: {one}}}",
         *([] if team else [f"  # with {_TEAM} people, let two of them approve a high risk"]),
         f"  - {{hosts: all, risk: [high], approve: {write_value(high)}}}",
         "",

@@ -150,6 +150,7 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
         ("then", _describe_later(later) if (later := change.then) and not record.effect_note else ""),
         ("asked by", f"{_name_requester(record)}, {format_utc(parse_timestamp(change.created), now)}"),
         ("approval", f"{record.approval}, {len(record.votes)} so far"),
+        *([("because", record.approval_reason)] if record.approval_reason else []),
     )
     return Group(*parts, _label_rows(rows))
 

@@ -5,7 +5,7 @@ identity belongs to one person, so that two accounts of one human never count as
 """
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from fnmatch import fnmatchcase
 from types import MappingProxyType
@@ -31,6 +31,8 @@ class ApprovalRequirement:
     """For the card: "1 of net-oncall within 30 min"."""
     place: str = ""
     """Where the rule is, for the log: `file:line`."""
+    reason: str = field(default="", compare=False)
+    """Which step the rule applies to, and at which risk: "service.restart is high risk"."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,7 +148,9 @@ def find_requirement(
     what = f"{action} ({strict} risk{'' if reversible else ', irreversible'}) on {host.name}"
     for rule in policy.rules:
         if selector_includes(rule.hosts, host) and strict in rule.risks and _covers_action(rule.actions, action):
-            return _requirement_of_rule(policy, rule, what)
+            asked = _requirement_of_rule(policy, rule, what)
+            why = f"is {risk} risk" if risk is strict else "cannot be rolled back, so it counts as high risk"
+            return asked if isinstance(asked, PolicyDenial) else replace(asked, reason=f"{action} {why}")
     return PolicyDenial(f"no rule of the policy allows {what}: add one with risk [{strict}] for this host")
 
 
@@ -157,7 +161,7 @@ def combine_requirements(policy: Policy, asked: Sequence[ApprovalRequirement]) -
     if narrow is None or (narrow.groups != strict.groups and _are_fewer(policy, narrow.groups, strict.people)):
         return PolicyDenial(f"one approval cannot cover it: {' and '.join(dict.fromkeys(one.words for one in asked))}")
     words = _describe_requirement(strict.people, narrow.groups, ttl)
-    return ApprovalRequirement(strict.people, narrow.groups, ttl, words, strict.place)
+    return ApprovalRequirement(strict.people, narrow.groups, ttl, words, strict.place, strict.reason)
 
 
 def _are_fewer(policy: Policy, names: Sequence[str], people: int) -> bool:

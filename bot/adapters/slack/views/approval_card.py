@@ -74,7 +74,8 @@ def _ask_approvers(record: ChangeRecord, around: CardContext) -> Iterator[Elemen
         yield text_run(f"{len(record.votes)} of {record.people} approved. ", bold=True)
         yield text_run(f"{format_voters(record)} said yes. ")
     elif record.people > 1:
-        yield text_run(f"It takes {record.people} approvals. ", bold=True)
+        yield text_run(f"Needs {record.people} approvals", bold=True)
+        yield text_run(f": {record.approval_reason}. " if record.approval_reason else ". ", most=TEXT_LIMIT)
     missing = record.people - len(record.votes)
     asked = around.asked or tuple(Approver(group) for group in record.groups)
     yield from join_mentions(

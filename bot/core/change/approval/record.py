@@ -51,6 +51,8 @@ class ChangeRecord(_Value):
     people: int = 1
     groups: tuple[str, ...] = ()
     approval: str = ""
+    approval_reason: str = Field(default="", exclude_if=lambda reason: not reason)
+    """Why more than one approval is needed: "sockets.kill is high risk (policy.yaml:14)"."""
     votes: tuple[Vote, ...] = ()
     denied_by: str | None = None
     fence: int = 0

@@ -60,6 +60,9 @@ def create_proposal(
             f"it would be open for longer than the policy allows ({format_exact_duration(asked.ttl)})", wanted
         )
     fields = {"people": asked.people, "groups": asked.groups, "approval": asked.words}
+    if asked.people > 1:
+        rule = asked.place.rpartition("/")[2]
+        fields["approval_reason"] = f"{asked.reason} ({rule})" if rule else asked.reason
     record = record.model_copy(update=fields)
     document = change.model_dump(mode="json", by_alias=True)
     data = {"digest": record.digest, "state": ChangeState.PENDING.value, "host": change.host, "approval": asked.words}
