@@ -20,7 +20,7 @@ from bot.core.change.approval import (
 )
 from bot.core.change.change import Change, FollowUp, LaterStep, Plan, list_expected_steps, number_steps
 from bot.core.change.host_program import compose_apply_program, compose_confirm_program
-from bot.core.change.policy import Policy, PolicyDenial, requester_name
+from bot.core.change.policy import Policy, PolicyDenial, find_requirement, requester_name
 from bot.core.change.sequence import excludes, is_reversible, list_commands, list_steps, list_undo_commands, whole_risk
 from bot.core.change.wording import (
     describe_gain,
@@ -101,6 +101,8 @@ async def draft_change(bench: ChangeContext, wish: ProposalRequest) -> Change | 
     try:
         ground = await bench.ground(wish.host)
         draft = _add_later_steps(bench, wish, _build_draft(bench, wish, plan, ground.policy), ground)
+        if isinstance(draft, Refused):
+            return refused_proposal(wish, draft.reason, plan)
         obstacle = "" if wish.held else await find_obstacle(bench, wish.host, draft)
     except (ConfigError, JournalDown, ValueError) as error:
         return refused_proposal(wish, str(error), plan)
@@ -211,16 +213,21 @@ def _build_draft(bench: ChangeContext, wish: ProposalRequest, plan: Plan, policy
     )
 
 
-def _add_later_steps(bench: ChangeContext, wish: ProposalRequest, draft: Change, ground: Conditions) -> Change:
+def _add_later_steps(
+    bench: ChangeContext, wish: ProposalRequest, draft: Change, ground: Conditions
+) -> Change | Refused:
     """The draft with the steps that belong to it, if one approval can cover all of them.
 
     They are planned with the host as it is now. A step that needs what an earlier one changes is planned when that is
-    done, so it has an approval of its own, as every step of such a fix.
+    done, so it has an approval of its own, as every step of such a fix. If a step can never run, the whole fix is
+    refused: the steps before it would change the host for nothing.
     """
     later: list[LaterStep] = []
     then = draft.then
     while then is not None and then.together:
         plan = plan_offer(bench, offer_of_follow_up(then), wish.seen)
+        if why := _explain_impossible_step(then.action, plan, ground):
+            return Refused(f"this fix also needs {then.action}, but {why}")
         if isinstance(plan, Refused) or any(
             excludes(before, plan) for before in (draft.plan, *(s.plan for s in later))
         ):
@@ -236,6 +243,15 @@ def _add_later_steps(bench: ChangeContext, wish: ProposalRequest, draft: Change,
         later, then = [*later, step], then.then
     whole = draft.model_copy(update={"later": tuple(later), "then": then, "keeps": wish.offer.keeps})
     return whole if later and not isinstance(required_approval(whole, ground), PolicyDenial) else draft
+
+
+def _explain_impossible_step(action: str, plan: Plan | Refused, ground: Conditions) -> str:
+    if isinstance(plan, Refused):
+        return plan.reason if plan.final else ""
+    if not ground.policy.rules:
+        return ""  # the first step is refused, with advice on writing a policy
+    asked = find_requirement(ground.policy, ground.host, plan.risk, reversible=bool(plan.inverse), action=action)
+    return asked.reason if isinstance(asked, PolicyDenial) else ""
 
 
 def new_change_id(bench: ChangeContext) -> str:
@@ -255,7 +271,7 @@ def _plan_follow_up(bench: ChangeContext, offer: Offer | None, seen: Snapshot) -
         then=_plan_follow_up(bench, offer.then, seen),
         title="" if isinstance(plan, Refused) else plan.title,
         expected=offer.expected and not isinstance(plan, Refused),
-        together=offer.together and not isinstance(plan, Refused),
+        together=offer.together and (not isinstance(plan, Refused) or plan.final),
         keeps=offer.keeps,
     )
 

@@ -412,7 +412,6 @@ LEADS: Mapping[str, ApproverGroup] = {**POLICY.groups, "leads": ApproverGroup(("
     [
         (POLICY.rules, "2 of net-oncall within 15 min"),
         ((POLICY.rules[0], NEEDS_OTHERS), "1 of net-oncall within 30 min"),
-        ((POLICY.rules[0], PolicyRule("all", frozenset({Risk.HIGH}), None)), "1 of net-oncall within 30 min"),
         ((ONE_LEAD, TWO_OF_ALL), "1 of leads within 30 min"),  # two leads do not exist
     ],
 )
@@ -434,6 +433,15 @@ async def test_the_strictest_step_decides_and_other_people_decide_apart(
         assert first.effect is Effect.NEEDS_FOLLOW_UP
         assert first.follow_up
         assert (await world.record(first.follow_up)).approval == "1 of leads within 15 min"
+
+
+async def test_a_fix_is_refused_if_the_policy_never_allows_one_of_its_steps(tmp_path: Path) -> None:
+    world = Steps(tmp_path / "host", parts=2)
+    world.risks["served"] = Risk.HIGH
+    world.policy.now = replace(POLICY, rules=(POLICY.rules[0], PolicyRule("all", frozenset({Risk.HIGH}), None)))
+    proposal = await world.proposed()
+    assert "never allows" in (proposal.refused or "")
+    assert await world.journal.list() == []
 
 
 async def test_a_step_that_needs_what_another_one_changes_is_planned_later(tmp_path: Path) -> None:
