@@ -50,7 +50,7 @@ findings:
       time out, DNS fails now and then, established connections live on. Usual causes: many short connections or UDP
       queries, peers that vanish, a scan.
     harm: >-
-      {dropped > 0 && t.rate["drop"] >= 1.5 ? about(t.rate["drop"]) + " new connections a second fail"
+      {dropped > 0 && t.rate["drop"] >= 1.5 ? about(t.rate["drop"]) + " packets a second are being dropped"
       : dropped > 0 || t.entries >= limit ? "new connections fail now and then"
       : losing ? "connections are pushed out by new ones"
       : "new connections fail once " + about(limit - t.entries) + " more are open"}

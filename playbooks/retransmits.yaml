@@ -95,14 +95,14 @@ findings:
       A SYN, or the answer to one, was lost or ignored: the other side is down, drops it (a firewall, a full accept
       queue), or its answer takes another way and is dropped here. A connect waits 1, 3, 7 seconds meanwhile.
     harm: >-
-      {rate(id, "TCPSynRetrans") >= 1.5 ? about(rate(id, "TCPSynRetrans")) + " connects a second get no answer"
+      {rate(id, "TCPSynRetrans") >= 1.5 ? about(rate(id, "TCPSynRetrans")) + " SYNs a second are retransmitted"
       : "connects now and then get no answer"}{label == "host" ? ""
       : label.size() < 17 ? " in " + label : " in a container"}
     relief: connects are answered at once again
     short: The other side is down or drops them, or its answers do not come back here.
     units:
-      sent_again_per_second: {label: Tried again, unit: connects a second, proves: true}
-      sent_again: {label: Tried again while netdiag looked, unit: connects}
+      sent_again_per_second: {label: Retransmitted, unit: SYNs a second, proves: true}
+      sent_again: {label: Retransmitted during the visit, unit: SYNs}
       connects: {label: Begun here, unit: connections}
       accepted: {label: Accepted here, unit: connections}
       towards: {label: To}

@@ -43,16 +43,16 @@ findings:
       too. The room is the smaller of each listener's own backlog and, without cookies, three quarters of
       tcp_max_syn_backlog.
     harm: >-
-      {rate(id, "ListenDrops") >= 1.5 ? about(rate(id, "ListenDrops")) + " connects a second fail"
-      : "a connect now and then fails"}{label == "host" ? ""
+      {rate(id, "ListenDrops") >= 1.5 ? about(rate(id, "ListenDrops")) + " SYNs a second are being dropped"
+      : "a SYN is being dropped now and then"}{label == "host" ? ""
       : label.size() < 17 ? " in " + label : " in a container"}
     relief: every client can connect again
     short: >-
       Half-open connections fill the SYN queue{cookies == "0" ? ", and SYN cookies are off" : ""}.
     units:
-      drops_per_second: {label: Turned away, unit: connects a second, proves: true}
-      drops_beyond_overflows: {label: Turned away while netdiag looked, unit: connects, proves: true}
-      dropped: {label: Dropped at a full SYN queue, unit: connects, proves: true}
+      drops_per_second: {label: Dropped, unit: packets a second, proves: true}
+      drops_beyond_overflows: {label: Dropped during the visit, unit: packets, proves: true}
+      dropped: {label: Dropped at a full SYN queue, unit: packets, proves: true}
       tcp_syncookies: {label: net.ipv4.tcp_syncookies}
       tcp_max_syn_backlog: {label: net.ipv4.tcp_max_syn_backlog}
       smallest_backlogs: {label: Shortest queues}

@@ -37,15 +37,15 @@ findings:
       With tcp_tw_recycle = 1, this kernel remembers the last TCP timestamp of each address, and for a minute drops every
       SYN with an older one (PAWSPassive). Clients behind one NAT address each have a clock of their own, so whoever is
       behind the others cannot connect. The drop is silent: the client tries again after 1, 3 and 7 seconds.
-    harm: "{label}: {about(rate(id, \"PAWSPassive\"))} connections a second are refused"
+    harm: "{label}: {about(rate(id, \"PAWSPassive\"))} SYNs a second are being dropped"
     relief: "{label} accepts every client behind a shared address"
     short: "tcp_tw_recycle drops clients that share an address (NAT), because their timestamps differ."
     units:
-      refused_per_second: {label: Refused, unit: a second, proves: true}
-      refused: {label: Refused while netdiag looked, unit: connections}
-      refused_since_boot: {label: Refused since boot, unit: connections}
+      refused_per_second: {label: Dropped, unit: SYNs a second, proves: true}
+      refused: {label: Dropped during the visit, unit: SYNs}
+      refused_since_boot: {label: Dropped since boot, unit: SYNs}
       accepted: {label: Accepted while netdiag looked, unit: connections}
-      listen_drops: {label: Dropped at listeners, unit: connections}
+      listen_drops: {label: Dropped at listeners, unit: packets}
       listen_overflows: {label: Of these at full accept queues, unit: connections}
       tcp_tw_recycle: {label: tcp_tw_recycle}
       namespace: {label: Network namespace}

@@ -9,8 +9,10 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from bot.core.numbers import round_as_spoken
 from bot.core.report.report import (
     SEVERITY_RANK,
+    EvidenceUnit,
     Finding,
     HostReport,
     ManualStep,
@@ -191,7 +193,7 @@ _PLURAL = re.compile(r"^(\w{2,}?)(ies|(?<=ss)es|s)\b")
 
 
 def describe_evidence(finding: Finding) -> tuple[tuple[str, str], ...]:
-    """The evidence as people read it: `("Dropped", "496 connections a second")`. Empty values are left out.
+    """The evidence as people read it: `("Dropped", "about 500 packets a second")`. Empty values are left out.
 
     Its units give the order. Evidence without one keeps its key and comes last.
     """
@@ -199,7 +201,7 @@ def describe_evidence(finding: Finding) -> tuple[tuple[str, str], ...]:
     keys = (*(key for key in finding.units if key in found), *(key for key in found if key not in finding.units))
     values = {key: _drop_empty_items(found[key]) for key in keys}
     return tuple(
-        (unit.label, _format_quantity(value, unit.unit))
+        (unit.label, _format_evidence_value(value, unit))
         if (unit := finding.units.get(key))
         else (key, format_evidence(value))
         for key, value in values.items()
@@ -207,6 +209,8 @@ def describe_evidence(finding: Finding) -> tuple[tuple[str, str], ...]:
     )
 
 
+_ROUNDED_FROM = 1.5
+"""Playbooks give no figure for a lower rate: they say "now and then"."""
 _SCOPE_WORDS = {"local": "address", "pid": "process id", "vrid": "virtual router id"}
 _UNREADABLE_SCOPE = frozenset({"netns"})
 """Parts of a scope that only the kernel knows people by. The evidence names them."""
@@ -230,6 +234,13 @@ def describe_step(step: ManualStep) -> str:
 
 def _drop_empty_items(value: Any) -> Any:
     return [item for item in value if item not in EMPTY_VALUES] if isinstance(value, list | tuple) else value
+
+
+def _format_evidence_value(value: Any, unit: EvidenceUnit) -> str:
+    # The headline and the result of a fix round the rate that proves a fault. One fault has one figure.
+    if unit.proves and isinstance(value, float) and value >= _ROUNDED_FROM and unit.unit != _SHARE:
+        return f"{round_as_spoken(value)} {unit.unit}".rstrip()
+    return _format_quantity(value, unit.unit)
 
 
 def _format_quantity(value: Any, unit: str) -> str:
