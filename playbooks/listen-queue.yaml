@@ -22,103 +22,123 @@ findings:
     as: q
     let:
       somaxconn: int(sysctl(q.netns, "net.core.somaxconn"))
-      capped: q.send_q >= somaxconn
-      # what waits too long already would only wait longer in a longer queue
+      target: min(65535, max(4096, 2 * q.send_q))
+      # The kernel keeps the smaller of the server's backlog and somaxconn, as they were when it called listen().
+      own_limit: "q.server.backlog != null ? q.server.backlog <= q.send_q : q.send_q < somaxconn"
+      stale: "!own_limit && q.send_q < somaxconn"
+      capped: "!own_limit && !stale"
+      # Clients that already wait too long would only wait longer in a longer queue.
       slow: q.wait != null && q.wait >= params.wait
+      # A full queue holds one more than its limit, because the kernel compares with ">".
+      full: q.recv_q > q.send_q || (q.recv_q > 0 && q.recv_q == q.send_q && q.drops != 0)
+      # Both counters count packets, so each retry of a client counts again.
+      dropped: 'q.dropped_per_second != null ? q.dropped_per_second : rate(q.netns, "ListenOverflows")'
+      name: 'q.process == "" ? "a server" : q.process'
+      limit: >-
+        capped ? "net.core.somaxconn"
+        : stale ? "the limit from when it started"
+        : q.server.source == "" ? "the application's backlog" : "the application's backlog (" + q.server.source + ")"
     where: params.port == null || q.port == params.port
-    # Full is Recv-Q > Send-Q: the kernel compares with ">", so a full queue holds one more than its limit. Where the
-    # process accepts one now and then, a look may meet the queue just at its limit: then it must have dropped itself.
+    # The socket's own drop counter names the listener even if its queue is empty in every sample.
     when: >-
-      (q.recv_q > q.send_q || (q.recv_q > 0 && q.recv_q == q.send_q && q.drops != 0)) &&
-      delta(q.netns, "ListenOverflows") > 0
-    confirm: 2 of 3
-    severity: critical
+      (full || (q.drops != 0 && q.dropped_per_second > 0.0)) && delta(q.netns, "ListenOverflows") > 0
+    severity:
+      critical: full || dropped >= 1.0
+      else: warning
     scope:
       netns: q.netns
       process: q.process
       local: q.local
       pid: q.pid
     evidence:
-      recv_q: q.recv_q
+      recv_q: max(q.recv_q, q.peak)
       send_q: q.send_q
-      overflows_per_second: 'q.dropped_per_second != null ? q.dropped_per_second : rate(q.netns, "ListenOverflows")'
+      overflows_per_second: dropped
       somaxconn: somaxconn
-      limited_by: 'capped ? "net.core.somaxconn of the namespace" : "the backlog that the application gave to listen()"'
+      limited_by: limit
       namespace: q.netns_label
       process: q.process
       container: q.container
       pod: q.pod
       unit: q.unit
+      socket_unit: q.server.socket_unit
       drops_of_this_socket: q.drops
     say: >-
-      {q.process == "" ? "a process" : q.process} on {q.local} in {q.netns_label}: accept queue full,
-      {q.recv_q}/{q.send_q}, +{rate(q.netns, "ListenOverflows")} dropped/s
+      {name} on {q.local} in {q.netns_label}: accept queue overflow at {q.send_q}, {about(dropped)} packets/s dropped
     because: >-
-      The process accepts more slowly than clients connect, and the kernel drops what does not fit: clients see slow or
-      failed connects. The queue is limited to {q.send_q} by
-      {capped ? "net.core.somaxconn of its namespace" : "the backlog that the application itself gave to listen()"}
-      (somaxconn {somaxconn}). A longer queue bridges bursts; a process that stalls (storage, CPU limit, locks, no free
-      descriptors) fills every queue.
-    harm: >-
-      {q.process == "" ? "a server" : q.process} drops {rate(q.netns, "ListenOverflows") >= 1.5
-      ? about(rate(q.netns, "ListenOverflows")) + " connections a second" : "a connection now and then"}
-    relief: >-
-      {q.process == "" ? "the server" : q.process} accepts every connection again
-    short: "The accept queue of port {q.port} is full at {q.send_q}."
+      The process is accepting more slowly than clients connect, and the kernel drops what does not fit, so clients see
+      slow or failed connects. The queue is limited to {q.send_q} by {limit}; somaxconn is {somaxconn}. A longer queue
+      absorbs bursts and short stalls. A process that stays slower than its clients fills a queue of any length.
+    harm: "{name} is dropping connections on :{q.port}"
+    relief: "{name} is no longer dropping connections"
+    short: >-
+      The accept queue {max(q.recv_q, q.peak) >= q.send_q
+      ? "is full (" + string(q.send_q) + "/" + string(q.send_q) + ")"
+      : "(" + string(q.send_q) + ") is overflowing in bursts"}, capped by {limit}.
+      Dropped packets: {about(dropped)} per second, including retries.
     units:
-      overflows_per_second: {label: Dropped, unit: connections a second, proves: true}
+      overflows_per_second: {label: Dropped, unit: packets a second, proves: true}
       recv_q: {label: Waiting, unit: connections}
       send_q: {label: Limit, unit: connections}
       limited_by: {label: Limited by}
       somaxconn: {label: net.core.somaxconn}
       process: {label: Process}
       unit: {label: Service}
+      socket_unit: {label: Socket unit}
       container: {label: Container}
       pod: {label: Pod}
       namespace: {label: Network namespace}
-      drops_of_this_socket: {label: Dropped so far, unit: connections}
+      drops_of_this_socket: {label: Dropped since it started, unit: packets}
     by_hand:
       - say: >-
-          {q.pid == 0 ? "" : "See what it waits for. A server that stalls (storage, CPU limit, locks) fills a queue of
-          any length"}
-        run: "ps -L -p {q.pid} -o tid,stat,pcpu,wchan:30,comm"
+          {!own_limit ? "" : q.server.setting != "" ? "Raise the application's backlog: " + q.server.setting
+          : "Raise the backlog that the application passes to listen()"}
       - say: >-
-          {capped ? "" : "If it only needs a longer queue, set one in its configuration (nginx: listen … backlog=4096)
-          and restart it"}
-    # what finds no room is asked again, and acknowledges what the kernel has forgotten by then
+          {q.send_q < somaxconn ? ""
+          : q.server.loses_netns ? "Set net.core.somaxconn=" + string(target) + " where its network namespace is created
+          (docker run --sysctl, securityContext.sysctls), because a restart replaces the namespace"
+          : "Raise net.core.somaxconn to " + string(target)}
+      - say: >-
+          Restart {q.server.restart == "" ? "the server" : q.server.restart}: a socket keeps the limit from when it was
+          opened, even if somaxconn was raised later
+      - say: >-
+          {q.pid == 0 ? "" : "Check what it is waiting for. A long stall (storage, CPU limit, locks) fills any queue"}
+        run: "ps -L -p {q.pid} -o tid,stat,pcpu,wchan:30,comm"
+    # Clients retransmit what was dropped, and then acknowledge handshakes that the kernel has already discarded.
     explains:
       [accept-queue-near-full, accept-queue-bursts, backlog-capped, listen-drops, syn-retransmits, syn-cookies-failed]
     offer:
       - action: sysctl.set
-        when: capped && somaxconn < 65535 && !slow
+        when: capped && target > q.send_q && !slow && !q.server.loses_netns
         with:
           netns: "{q.netns}"
           key: net.core.somaxconn
-          value: "{string(min(65535, max(4096, 2 * somaxconn)))}"
+          value: "{string(target)}"
         say: >-
-          Helps if the server asks for a longer queue.{q.unit == ""
-          ? " It keeps its limit until it listens again: restart it where it is managed." : ""}
+          {q.server.backlog != null ? "The queue will hold " + string(min(target, q.server.backlog)) + " connections."
+          : "This helps if " + name + " asks for a backlog above " + string(q.send_q) + "."}{q.server.restart == ""
+          ? " It keeps the old limit until you restart it: netdiag found no service for it." : ""}
         then:
-          action: service.reload
-          together: true  # the new limit only counts for who listens again
-          when: q.unit != ""
+          action: service.restart
+          together: true
+          when: q.server.restart != ""
           with:
-            unit: "{q.unit}"
-          say: "{q.unit} keeps the limit of {q.send_q} until it is reloaded"
-          then:
-            action: service.restart
-            with:
-              unit: "{q.unit}"
-            say: >-
-              {q.unit} still has the limit of {q.send_q} after the reload: only a restart changes it, and drops its
-              connections
+            unit: "{q.server.restart}"
+          say: A reload would keep the old backlog.
+      - action: service.restart
+        when: stale && !slow && q.server.restart != "" && !q.server.loses_netns
+        with:
+          unit: "{q.server.restart}"
+        say: >-
+          {name} is configured for a longer queue ({q.server.source}) and somaxconn is {somaxconn}, but the socket
+          still has the limit of {q.send_q} from when it started.
     looks_like:
-      - "A queue that is full for one look, as at a restart: two of three looks must agree."
-      - "Old overflows with none new: only the growth of ListenOverflows within the visit counts."
+      - "A queue that is full for a moment but drops nothing: ListenOverflows must grow during the visit."
+      - "Old overflows with no new ones: only growth during the visit counts."
       - >-
         A SYN flood: it fills the queue of half-open connections, and Recv-Q stays small (`syn-cookies-sent`,
         `syn-queue-full`).
-      - "A firewall that drops: ListenOverflows does not move."
+      - "A firewall that drops packets: ListenOverflows does not move."
     sources:
       - listen(2), ss(8); linux net/ipv4/inet_connection_sock.c, sk_acceptq_is_full() in include/net/sock.h
       - "https://docs.kernel.org/networking/snmp_counter.html"
@@ -267,20 +287,19 @@ findings:
       listeners_that_ever_dropped: >-
         listen_queues.listeners.filter(q, q.netns == id && q.drops != null && q.drops > 0)
         .map(q, q.process + " " + q.local).tally().take(10)
-    say: "{label}: +{rate(id, \"ListenOverflows\")} connections/s dropped at a full accept queue"
+    say: "{label}: {about(rate(id, \"ListenOverflows\"))} packets/s dropped at a full accept queue"
     because: >-
       A listener of this namespace is full at times. Where no queue was full when it was looked at, the bursts are
       shorter than the time between two looks; the listeners that ever dropped are in the evidence.
     harm: >-
-      {rate(id, "ListenOverflows") >= 1.5 ? about(rate(id, "ListenOverflows")) + " connections a second fail"
-      : "a connection now and then fails"}{label == "host" ? ""
+      a server is dropping connections{label == "host" ? ""
       : label.size() < 17 ? " in " + label : " in a container"}
-    relief: every connection is accepted again
+    relief: connections are no longer being dropped
     short: >-
       An accept queue overflows, {id in netns.nameless ? "and this login cannot see which" : "at times too short to see it full"}.
     units:
-      overflows_per_second: {label: Dropped, unit: connections a second, proves: true}
-      overflows: {label: Dropped while netdiag looked, unit: connections}
+      overflows_per_second: {label: Dropped, unit: packets a second, proves: true}
+      overflows: {label: Dropped during the visit, unit: packets}
       listeners_that_ever_dropped: {label: Servers that ever dropped}
       namespace: {label: Network namespace}
     by_hand:
@@ -289,7 +308,7 @@ findings:
       - say: See what the server of that queue waits for, or give it a longer queue for its bursts
     looks_like:
       - "Old overflows, none new: only growth within the visit counts."
-      - "A queue that is full all the time: then `accept-queue-overflow` is found and explains this."
+      - "A listener that can be identified: `accept-queue-overflow` names it and explains this finding."
     sources:
       - "https://docs.kernel.org/networking/snmp_counter.html"
 
@@ -299,7 +318,7 @@ findings:
     as: q
     let:
       somaxconn: int(sysctl(q.netns, "net.core.somaxconn"))
-      capped: q.send_q >= somaxconn
+      capped: q.send_q >= somaxconn && (q.server.backlog == null || q.server.backlog > q.send_q)
     where: params.port == null || q.port == params.port
     # a limit matters only to a queue that reaches it
     when: q.recv_q > q.send_q || (q.send_q >= 16 && double(q.recv_q) >= 0.8 * double(q.send_q))
@@ -343,8 +362,9 @@ findings:
     by_hand:
       - say: '{capped ? "Allow longer queues" : ""}'
         run: "nsenter -t {netns.namespaces[q.netns].pid} -n sysctl -w net.core.somaxconn={min(65535, max(4096, 2 * somaxconn))}"
-      - say: "Set a longer backlog in the configuration of the application, if it has one (nginx: listen … backlog=4096)"
-      - say: Let it listen again, which takes a restart as a rule
+      - say: >-
+          Check the application's own backlog{q.server.setting == "" ? "" : ": " + q.server.setting}
+      - say: 'Restart {q.server.restart == "" ? "it" : q.server.restart}. A reload keeps the old limit'
     looks_like:
       - "A low limit that no queue reaches: a limit matters only to a queue that is nearly full."
       - "somaxconn that was raised after listen(): the socket keeps the limit it began with until it listens again."
@@ -382,16 +402,16 @@ findings:
       refuses.
     harm: >-
       {rate(id, "ListenDrops") - rate(id, "ListenOverflows") >= 1.5
-      ? about(rate(id, "ListenDrops") - rate(id, "ListenOverflows")) + " connects a second are dropped"
-      : "a connect now and then is dropped"}{label == "host" ? ""
+      ? about(rate(id, "ListenDrops") - rate(id, "ListenOverflows")) + " SYNs a second are being dropped"
+      : "a SYN is being dropped now and then"}{label == "host" ? ""
       : label.size() < 17 ? " in " + label : " in a container"}
     relief: every connect reaches its server again
     short: Connects (SYNs) are dropped before they reach an accept queue.
     units:
-      drops_beyond_overflows: {label: Dropped before an accept queue, unit: connects, proves: true}
-      drops_per_second: {label: Dropped in all, unit: connects a second}
-      overflows_per_second: {label: Dropped at accept queues, unit: connections a second}
-      syn_queue_full_drops: {label: Dropped at a full SYN queue, unit: connects, proves: true}
+      drops_beyond_overflows: {label: Dropped before an accept queue, unit: packets, proves: true}
+      drops_per_second: {label: Dropped in total, unit: packets a second}
+      overflows_per_second: {label: Dropped at accept queues, unit: packets a second}
+      syn_queue_full_drops: {label: Dropped at a full SYN queue, unit: packets, proves: true}
       syn_queue_full_cookies: {label: Saved by SYN cookies, unit: connects}
       syncookies: {label: net.ipv4.tcp_syncookies}
       namespace: {label: Network namespace}
@@ -426,7 +446,7 @@ measures:
     at_limit: "When it is full the kernel drops what connects: clients see slow or failed connects."
 
   - id: listen-overflows
-    title: Connections dropped at full accept queues
+    title: Packets dropped at full accept queues
     unit: 1/s
     each: tcp_ext.namespaces
     as: [id, counters]

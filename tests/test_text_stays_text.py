@@ -97,6 +97,7 @@ READ: Mapping[str, tuple[str, str, str]] = {
     "qdisc": ("interface", "stuck", "eth1"),
     "routes": ("interface", "host-and-pod", "cni0"),
     "rp_filter": ("interface", "larger-of-all-and-own", "docker0"),
+    "unix_queues": ("program", "an-unknown-server", "worker"),
     "veths": ("interface", "left-behind", "veth3c"),
     "vhost": ("machine", "three-machines", "web-1"),
 }
@@ -107,7 +108,7 @@ NO_NAMES = frozenset({
     "kernel_log", "keepalived_log",  # free text: tests/probes/cases/kernel_log/hostile-name.yaml
     "kernel_modules",  # a fixed list of modules and states
     "tracked_flows", "flow_seen", "flow_attempts", "expected_paths",  # addresses, and what the inventory calls them
-    "certificates", "packet_filter", "flow_filter", "route_rules",  # words of the host's administrator
+    "certificates", "packet_filter", "flow_filter", "route_rules", "sysctl_boot",  # words of the host's administrator
     "units",  # systemd and init take letters, digits and a few signs alone
 })  # fmt: skip
 _FILE = re.compile(r"/proc/\d+/(?:task/\d+/)?(?:stat|comm):")

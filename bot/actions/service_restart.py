@@ -56,7 +56,10 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
     # Any of its other sockets could activate the service again before this one is listening.
     siblings = [one.name for one in facts.sockets.values() if socket.service and one.service == socket.service]
     sockets = siblings or [socket.name]
-    stopped = (*sockets, *filter(None, [socket.service]))
+    # The sockets stop first, or a waiting client would activate the service again. A plain stop would also stop the
+    # units that require these, and the start would not bring them back.
+    stop = ("systemctl", "stop", "--job-mode=ignore-requirements")
+    stops = [(*stop, *sockets), *([(*stop, socket.service)] if socket.service else [])]
     started = (*sockets, *(one.name for one in running))
 
     def check_socket(compare: CompareMode) -> tuple[HostCheck, ...]:
@@ -64,8 +67,7 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
         return active, check_start_time(socket.name, socket.started, compare)
 
     return Plan(
-        # A plain stop would also stop the units that require these, and the start would not bring them back.
-        steps=(("systemctl", "stop", "--job-mode=ignore-requirements", *stopped), ("systemctl", "start", *started)),
+        steps=(*stops, ("systemctl", "start", *started)),
         precondition=check_socket(CompareMode.EQUALS),
         verify=(
             *check_socket(CompareMode.DIFFERS),

@@ -59,6 +59,8 @@ class Namespace(Facts):
     """Service unit of that process; empty when there is none."""
     label: str
     """Readable name: "host", or the pod, container or unit, or `net:[inode]`, or the process of a nameless one."""
+    mounted: bool = False
+    """Whether a mount (`ip netns`, CNI) keeps it alive when its processes exit."""
 
 
 class NetnsFacts(PartialFacts):
@@ -164,6 +166,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> NetnsFacts:
             container_runtime=member.runtime,
             pod=pod,
             unit=unit,
+            mounted=inode in pinned,
             label="host"
             if host
             else pod

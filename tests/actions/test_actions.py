@@ -100,7 +100,7 @@ SOCKETS = SockstatFacts(
 def blank(model: type[Facts], **fields: Any) -> Any:
     """Facts for plans that only use a few fields; the others are empty."""
     empty = {"str": "", "int": 0, "bool": False, "float": 0.0}
-    hints = {name: str(field.annotation) for name, field in model.model_fields.items()}
+    hints = {name: str(field.annotation) for name, field in model.model_fields.items() if field.is_required()}
     rest = {
         name: next((value for word, value in empty.items() if f"'{word}'" in hint), {} if "dict" in hint else [])
         for name, hint in hints.items()

@@ -48,11 +48,14 @@ def test_words_read_well_wherever_a_case_finds_something(playbook: str) -> None:
         assert (notification_faults(message), find_violations(message.body())) == ([], []), case
     found = [(case, finding) for case, host in hosts for finding in host.findings]
     assert found
+    incomplete = {file.stem for file, case in read_cases(playbook).items() if case.expect.unknown}
     for case, finding in found:
         harm, where = finding.harm, f"{case}: {finding.id}"
         assert 0 < len(harm) <= MAX_HARM, f"{where}: {len(harm)} characters: {harm}"
         told = (harm, finding.relief, finding.short, *(step.say for step in finding.by_hand))
-        assert not any(re.search(r"\bunknown\b", text) for text in told), f"{where}: {told}"
+        # A cause may say that a part of it is unknown, if the probe for that part failed.
+        certain = [text for text in told if text != finding.short or case not in incomplete]
+        assert not any(re.search(r"\bunknown\b", text) for text in certain), f"{where}: {told}"
         assert not re.search(r"[a-z]_[a-z]", harm), f"{where} names a field: {harm}"
         assert not harm.endswith("."), f"{where}: {harm}"
         assert all(text.strip() == text and "  " not in text for text in told), f"{where}: {told}"

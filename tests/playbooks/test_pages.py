@@ -46,8 +46,8 @@ def test_a_page_names_the_honest_impact_of_a_fix_as_it_was_planned_in_a_case(pag
 
 def test_a_page_tells_the_harm_of_a_case_and_names_the_values_of_commands(pages: Mapping[str, str]) -> None:
     page = pages["accept-queue-overflow.md"]
-    assert "What clients suffer, for example: **nginx drops 25 connections a second**." in page
-    assert "The accept queue of port `q.port` is full at `q.send_q`." in page
+    assert "What clients suffer, for example: **app is dropping connections on :80**." in page
+    assert "The accept queue of port `q.port` holds `q.recv_q` of `q.send_q`" in pages["accept-queue-near-full.md"]
     assert "ps -L -p PID -o tid,stat,pcpu,wchan:30,comm" in page
     assert "--nofile={2 * p.fd_limit}" in pages["fd-near-limit.md"], "what is computed is shown as it is"
 

@@ -20,6 +20,7 @@ _PLACES = tuple(
     for pattern in (
         r"^\s*(?:search|domain)\s+(\S.*)$",  # resolv.conf
         r"^path ([^\s:\[]+):\d",  # what the inventory expects to be reachable
+        r"^config \S*/(?![\w-]+\.(?:conf|conf\.py|cfg):)([\w-]+\.[\w.-]+):\d+:",  # virtual hosts
         r"^name ([^\s:]+)$",
         r"^user [1-9]\d{3,9} (\S+)$",  # people's own accounts
         r"^Reference ID +: \w+ \((\S+)\)",  # chronyc

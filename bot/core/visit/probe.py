@@ -252,6 +252,8 @@ class Probe(Generic[F]):
     beside: tuple[str, ...] = ()
     labels: tuple[str, ...] = ()
     """Those of `after` that only name what this probe finds. What they did not see hides nothing from it."""
+    watches: bool = False
+    """Whether its script keeps running until `$NEXT_SAMPLE`. It then runs after all other probes of its sample."""
 
     def __hash__(self) -> int:
         """That of its name: what is prepared for the probes of a visit is looked up for each host."""

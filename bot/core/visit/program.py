@@ -22,6 +22,8 @@ The environment of a probe's script:
 - `$NETNS_CLOSED`: pids of processes that this login may not look into: their descriptors, root directory and links.
   Their namespaces are known by their files. `$NETNS_NAMELESS` lists the namespaces in which all are so: their id in
   `$NETNS` is the inode of a file, because that of the namespace cannot be read. They cannot be entered.
+- `$NEXT_SAMPLE`: for a probe that `watches`, the uptime in hundredths of a second at which the next sample is due; 0 in
+  the last sample.
 - `$PLAN`: what the probe's `gather` function asked for.
 - `$VISIT`: pid of the shell that runs the whole program.
 - File descriptor 4: lines written there are in `$CARRY` for all later sections of the visit (64 kB at most), so that a
@@ -96,6 +98,7 @@ def _compose_kept_part(probes: Sequence[Probe[Any]], window: float) -> str:
     ]
     for sample, asked in plan:
         program += [f"pause {_sample_times(sample, window)}\n"] if sample > 1 else []
+        program.append(_export_next_sample(asked, sample, window))
         program += [_section_call(probe, sample) for probe in asked]
     program.append('printf "\\n%s.\\n" "$mark"\n)\n')
     return "".join(program)
@@ -149,7 +152,7 @@ def _compute_silence(probes: Sequence[Probe[Any]], window: float) -> float:
 
 def _probes_in_sample(probes: Sequence[Probe[Any]], sample: int) -> list[Probe[Any]]:
     asked = [probe for probe in probes if sample in sample_numbers(probe)]
-    return sorted(asked, key=lambda probe: probe.sampling is Sampling.ONCE)
+    return sorted(asked, key=lambda probe: (probe.watches, probe.sampling is Sampling.ONCE))
 
 
 def _needs_namespaces(probe: Probe[Any]) -> bool:
@@ -236,6 +239,7 @@ def _take_sample(
     calls = " ".join(quote(probe.idle.word) for probe in asked if probe.idle)
     wait = f"wait_until {_sample_times(sample, window)}\n" if sample > 1 else ""
     take = f"! stirred {calls} || {wait}" if wait and all(probe.idle for probe in asked) else wait
+    take += _export_next_sample(asked, sample, window)
     take += f'sample {sample} "$files_{sample}" "$skips_{sample}" "$more_{sample}" '
     take += f"'{gathering}' '{watching}' '{names}'\n"
     words = _trigger_words(asked) if 1 < sample < SAMPLES else ()
@@ -264,6 +268,13 @@ def _sample_times(sample: int, window: float) -> str:
     """The start of the sample in hundredths of a second after the first, and the shortest time since the one before."""
     step = round(window * 100 / (SAMPLES - 1))
     return f"{step * (sample - 1)} {step // 2}"
+
+
+def _export_next_sample(asked: Sequence[Probe[Any]], sample: int, window: float) -> str:
+    if not any(probe.watches for probe in asked):
+        return ""
+    due = f"$(( began + {round(window * 100 / (SAMPLES - 1)) * sample} ))" if sample < SAMPLES else "0"
+    return f"export NEXT_SAMPLE={due}\n"
 
 
 def _section_call(probe: Probe[Any], sample: int) -> str:

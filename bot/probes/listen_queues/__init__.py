@@ -33,6 +33,7 @@ from bot.core.visit.probe import (
     Sampling,
     Scope,
 )
+from bot.probes._server import Server, describe_server, split_server_configs
 from bot.probes._text import (
     explain_barred,
     get_known_facts,
@@ -90,6 +91,10 @@ class Listener(Facts):
     accepted_per_second: float | None = None
     """Connections that the server accepted per second during the visit, on this port of its namespace. Null when it was
     not measured, and when it accepted all that waited."""
+    peak: int = 0
+    """Most connections that were waiting in any sample so far."""
+    server: Server = Server()
+    """How the server sets its backlog, and what has to restart for a new limit to apply."""
 
 
 class ListenFacts(PartialFacts):
@@ -108,7 +113,11 @@ _DROPS = re.compile(r"skmem:\([^()]{0,200},d(\d{1,20})\)")
 def parse(readings: Sequence[Reading], seen: JoinedFacts) -> ListenFacts:
     """Return the listeners, each namespace as of its latest reading. Raises ParseError."""
     require_evidence(seen, "netns")
-    samples = [_read_sample(reading.text) for reading in readings]
+    last, configs = split_server_configs(readings[-1].text)
+    samples = [_read_sample(text) for text in (*(reading.text for reading in readings[:-1]), last)]
+    peaks: Counter[int] = Counter()
+    for listener in (one for found, _ in samples for queues in found.values() for one in queues.listeners):
+        peaks[listener.inode] = max(peaks[listener.inode], listener.recv_q)
     latest: dict[str, _Queues] = {}
     closed: dict[str, None] = {}
     for found, barred in samples:
@@ -123,7 +132,9 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> ListenFacts:
     for inode, queues in latest.items():
         crowded = crowds & _crowded_ports(queues.listeners)
         for listener in queues.listeners:
-            told = _describe_owner(namespaces.get(inode), owners.get(str(listener.inode)))
+            owner = _describe_owner(namespaces.get(inode), owners.get(str(listener.inode)))
+            told = describe_server(owner, listener.local, namespaces.get(inode), configs, seen)
+            told["peak"] = peaks[listener.inode] if listener.inode else listener.recv_q
             was = drops.get(listener.inode)
             if seconds > 0 and was is not None and listener.drops is not None and listener.drops >= was:
                 told["dropped_per_second"] = round((listener.drops - was) / seconds, 3)

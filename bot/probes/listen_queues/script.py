@@ -5,6 +5,7 @@ at each listener there. `SCRIPT` enters a namespace only if that is not enough.
 """
 
 from bot.core.visit.probe import SAMPLES, Gather
+from bot.probes._server import PRINT_SERVER_CONFIG
 from bot.probes._text import BARRED, require_tools
 
 MAX_IGNORED_CONNECTIONS = 12
@@ -19,6 +20,8 @@ TLS_PORTS = (
 Docker, etcd and Kubernetes."""
 MAX_TIMED_PORTS = 8
 """Ports of a host for which the last look reads since when their clients wait."""
+MAX_SERVERS = 4
+"""Servers whose backlog setting is read: those with the most drops and waiting connections."""
 MAX_OPEN_CONNECTIONS = 50_000
 """Open connections of a namespace up to which the waiting ones are looked up among them."""
 HEAD = 440
@@ -142,6 +145,18 @@ waits() { # namespace, pid: for each port with a queue at the first look, who of
 """A shell function: `waits` prints `waits PORT FIRST SECONDS ALL LEFT LONGEST`. Of the FIRST clients that waited
 SECONDS ago LEFT still wait. ALL wait now, and the first of them for LONGEST milliseconds."""
 
+_SERVERS = r"""
+busy_servers() { # rows of ss; prints the pids that own the listeners with waiting or dropped connections
+  printf '%s\n' "$CARRY" "$1" | awk '
+    $1 == "owner" { owner[$2] = $3 }
+    /^[0-9]|^LISTEN/ { load = $1 == "LISTEN" ? $2 : $1 }
+    match($0, / ino:[0-9]+/) { pid = owner[substr($0, RSTART + 5, RLENGTH - 5)] }
+    match($0, /,d[0-9]+\)/) { load += substr($0, RSTART + 2, RLENGTH - 3) }
+    pid && load { busy[pid] += load; pid = load = 0 }
+    END { for (pid in busy) printf "%.0f %s\n", busy[pid], pid }' | sort -rn | awk 'NR <= MOST { print $2 }'
+}
+""".replace("MOST", str(MAX_SERVERS))
+
 SCRIPT = (
     require_tools("ss", "awk", "head")
     + r"""
@@ -151,6 +166,8 @@ nl='
     + TABLES
     + WAITS
     + BARRED
+    + PRINT_SERVER_CONFIG
+    + _SERVERS
     + r"""
 # `state listening`, not `-l`: the latter makes the kernel walk the table of connections, too
 look() { # how, namespace, pid
@@ -188,6 +205,7 @@ all=$(
   done
 ) || exit
 printf '%s\n' "$all"
+[ "$SAMPLE" != LAST ] || for pid in $(busy_servers "$all"); do (print_server_config "$pid"); done
 [ "$SAMPLE" = 1 ] || exit 0
 { printf '%s\n' "$PLAN"; printf '%s\n' "$all"; } | awk '
   $1 == "enter" || $1 == "peep" || $1 ~ /^wait/ { next }

@@ -88,7 +88,8 @@ class SocketFdsFacts(PartialFacts):
     tuns: int = 0
     """Number of open tun and tap queues in these tables. The kernel counts each as a socket, which is in no table."""
     listeners: dict[str, int]
-    """Lowest pid that has a listening socket open, by inode of the socket. Listeners without an owner are left out."""
+    """Lowest pid that has a listening socket open, by inode of the socket; process 1 only if no other has it. Listeners
+    without an owner are left out."""
 
 
 _TICKS = 100  # USER_HZ, the time unit of /proc: 100 on every architecture except Alpha

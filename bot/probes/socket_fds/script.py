@@ -160,6 +160,9 @@ result='
       print row
     }
   }
+  function own(inode, pid) { # the lowest pid; systemd keeps a copy of an activated socket, and counts last
+    if (owner[inode] + 0 <= 1 || (pid + 0 > 1 && pid + 0 < owner[inode] + 0)) owner[inode] = pid
+  }
   function listening(   n, i, line, word) {
     n = split(ENVIRON["CARRY"], line, "\n")
     for (i = 1; i <= n; i++) { split(line[i], word); if (word[1] == "listens") state[word[3]] = "listen" }
@@ -173,7 +176,7 @@ count() { # directories
       sockets[pid]++; total++; inode = substr($4, 9, length($4) - 9)
       if (!(inode in state)) next
       listens[pid]++
-      if (!(inode in owner) || pid + 0 < owner[inode] + 0) owner[inode] = pid
+      own(inode, pid)
     }
     END {
       for (pid in sockets) {
@@ -231,7 +234,7 @@ sum_up() { # whether everything was listed; in a pipe
           q = port[inode]
           if (++tally[pid, q] > tally[pid, chief[pid]] + 0 || chief[pid] == "") chief[pid] = q
         }
-        if (s == "listen" && (!(inode in owner) || pid + 0 < owner[inode] + 0)) owner[inode] = pid
+        if (s == "listen") own(inode, pid)
       }
       tell()
       for (pid in apart) if (count[pid, "detached"] > large) print "apart", pid apart[pid]
@@ -286,6 +289,8 @@ esac
 # what tells sockets whose connection ended from others that are in no table
 case $found in *"detached 0$nl"*) ended= ;; *) ended="spare $spare$ended$nl" ;; esac
 printf 'unwalked %s\n%s%s%s\n\n' "$unwalked" "${closed:+$closed$nl}" "$ended" "$found"
+# `listen_queues` reads the configuration of these servers in its last sample
+case $CARRY in *"drops "* | *"waiting "*) printf '%s\n' "$found" | awk '$1 == "owner" && n++ < 500' >&4 ;; esac
 # who could accept from a queue that is nearly full
 [ -z "$queued" ] || printf '%s\n' "$sockets" | awk '
   BEGIN { n = split(ENVIRON["CARRY"], line, "\n")

@@ -1,4 +1,4 @@
-about: Connections were refused, though the queue was full in one look of three only.
+about: Packets were dropped, the queue was full in only one sample, and the socket's own drop rate is unknown.
 facts:
   units: {}
   socket_fds: {}
@@ -19,5 +19,6 @@ expect:
   findings:
     - id: accept-queue-bursts
       scope: {netns: "1"}
-      summary: "shop: +17.8 connections/s dropped at a full accept queue"
+      summary: "shop: about 20 packets/s dropped at a full accept queue"
       evidence: {overflows: 71, listeners_that_ever_dropped: ["nginx 0.0.0.0:80"]}
+  undecided: [accept-queue-overflow]

@@ -4,8 +4,8 @@ expect:
   status: critical
   findings:
     - id: accept-queue-overflow
-      evidence: {recv_q: 129, send_q: 128, somaxconn: 4096, limited_by: the backlog that the application gave to listen()}
-      cause: limited to 128 by the backlog that the application itself gave to listen()
+      evidence: {recv_q: 129, send_q: 128, somaxconn: 4096, limited_by: "the application's backlog"}
+      cause: limited to 128 by the application's backlog
     - {id: accept-queue-near-full, explained_by: accept-queue-overflow}
     - {id: accept-queue-bursts, explained_by: accept-queue-overflow}
     - id: backlog-capped

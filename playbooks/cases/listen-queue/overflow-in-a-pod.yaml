@@ -1,4 +1,4 @@
-about: A pod's listener is capped by its namespace. No unit of the host is its own, so there is nothing to reload.
+about: A pod's listener is capped by its namespace. No unit of the host is its own, so there is nothing to restart.
 facts:
   units: {}
   socket_fds: {}
@@ -20,7 +20,7 @@ expect:
     - id: accept-queue-overflow
       evidence: {pod: shop/nginx-0, container: nginx}
       offers:
-        - {action: sysctl.set, with: {netns: "1", value: "4096"}, say: restart it where it is managed}
+        - {action: sysctl.set, with: {netns: "1", value: "4096"}, say: until you restart it}
     - {id: accept-queue-near-full, explained_by: accept-queue-overflow}
     - {id: accept-queue-bursts, explained_by: accept-queue-overflow}
     - {id: backlog-capped, explained_by: accept-queue-overflow}

@@ -20,7 +20,8 @@ card: |
   There is no undo.
 plan:
   steps:
-    - [systemctl, stop, --job-mode=ignore-requirements, app.socket, app-admin.socket, app.service]
+    - [systemctl, stop, --job-mode=ignore-requirements, app.socket, app-admin.socket]
+    - [systemctl, stop, --job-mode=ignore-requirements, app.service]
     - [systemctl, start, app.socket, app-admin.socket, app.service]
   verify:
     - [[systemctl, show, -p, ActiveState, app.socket], equals, ActiveState=active]

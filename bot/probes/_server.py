@@ -1,0 +1,212 @@
+"""Works out which backlog a listening server asks for, and what it takes to give it a longer queue.
+
+The kernel keeps only the smaller of that backlog and somaxconn. Whether raising somaxconn can help therefore has to be
+read from the server's configuration.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+
+from bot.core.text import sanitize_text
+from bot.core.visit.probe import Facts, JoinedFacts
+from bot.core.visit.scripts import read_script
+from bot.probes._text import get_known_facts
+from bot.probes.netns import Namespace
+from bot.probes.units import SocketUnit, UnitsFacts, find_socket_unit
+
+MAX_STATEMENTS = 1_000
+"""Statements that are read for one server. With more, its backlog is unknown."""
+PRINT_SERVER_CONFIG = read_script("bot.probes", "_server_config.sh", MAX_STATEMENTS=MAX_STATEMENTS)
+"""Defines the shell function `print_server_config PID`."""
+UNLIMITED = 2**31 - 1
+
+
+class Server(Facts):
+    """How the server behind a listener sets its backlog, and what has to restart for a new limit to apply."""
+
+    backlog: int | None = None
+    """The backlog that it is configured to ask for; null when that was not read. It is read for nginx, HAProxy, Redis,
+    php-fpm, gunicorn and socket units, and only when the queue is in use."""
+    source: str = ""
+    """Where `backlog` comes from, for example "/etc/nginx/nginx.conf:12" or "its default"."""
+    setting: str = ""
+    """The name of its backlog setting; empty for a server that netdiag does not know."""
+    socket_unit: str = ""
+    """The systemd socket unit that opened the socket; empty when there is none."""
+    restart: str = ""
+    """The unit whose restart calls listen() again: its service or its socket unit. Empty when there is none."""
+    loses_netns: bool = False
+    """Whether a restart replaces its network namespace, which resets the sysctls in it."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Software:
+    """A known server. The patterns match single statements of its configuration."""
+
+    process: str
+    setting: str
+    default: int | None = None
+    backlogs: tuple[str, ...] = ()
+    """Patterns whose group is the backlog, the strongest first."""
+    listen: str = ""
+    """A pattern whose group lists addresses. Without one, the backlog applies to all sockets of the server."""
+    section: str = ""
+    """A pattern for the start of a section. Each file starts one, too."""
+    listens_again: bool = False
+    """Whether it calls listen() on a socket that it inherits from systemd."""
+
+
+_SOFTWARE = (
+    _Software(
+        "nginx",
+        "backlog= in its listen directive (a reload applies a changed value)",
+        511,
+        (r".*\bbacklog=(-?\d+)",),
+        r"listen +(\S+)",
+        "listen ",
+    ),
+    _Software(
+        "haproxy",
+        "backlog in its frontend",
+        backlogs=(r"bind .* backlog +(\d+)", r"backlog +(\d+)", r"bind .* maxconn +(\d+)", r"maxconn +(\d+)"),
+        listen=r"bind +(\S+)",
+        section="frontend|listen|backend|defaults|global",
+    ),
+    # The default of php-fpm depends on its version.
+    _Software("php-fpm.*", "listen.backlog", None, (r"listen\.backlog *= *(-?\d+)",), r"listen *= *(\S+)", r"\["),
+    _Software("(redis|valkey)-server", "tcp-backlog", 511, (r"tcp-backlog +(\d+)",), r"(?:port|unixsocket) +(\S+)"),
+    _Software("gunicorn.*", "--backlog", 2048, (r"backlog *= *(\d+)",), listens_again=True),
+    _Software("uvicorn", "--backlog", listens_again=True),
+    _Software("postgres|postmaster", "max_connections (the backlog is about twice that)"),
+    _Software("apache2|httpd", "ListenBacklog"),
+    _Software("mysqld|mariadbd", "back_log"),
+    _Software("memcached", "--listen-backlog"),
+    _Software("uwsgi.*", "--listen"),
+    _Software("node", "the backlog argument of listen()"),
+)
+_UNKNOWN_SOFTWARE = _Software("", "")
+
+
+class Statement(NamedTuple):
+    """One statement of a configuration. `file` is empty for what does not come from a file."""
+
+    file: str
+    line: int
+    text: str
+
+
+ServerConfigs = Mapping[int, Sequence[Statement]]
+"""Statements by the pid of the server."""
+
+_CONFIG_LINE = re.compile(r"^(?:server (\d{1,10})|config (.*?):(\d{1,9}):(.*))(?:\n|\Z)", re.MULTILINE)
+
+
+def split_server_configs(text: str) -> tuple[str, ServerConfigs]:
+    """Take out the lines that `print_server_config` printed. Return the rest, and the statements."""
+    configs: dict[int, list[Statement]] = {}
+    current: list[Statement] = []
+    for pid, file, line, statement in _CONFIG_LINE.findall(text):
+        if pid:
+            current = configs[int(pid)] = []
+        else:
+            current.append(Statement(file, int(line), statement))
+    return _CONFIG_LINE.sub("", text), configs
+
+
+def describe_server(
+    owner: Mapping[str, Any], local: str, space: Namespace | None, configs: ServerConfigs, seen: JoinedFacts
+) -> dict[str, Any]:
+    """Complete a listener's `pid`, `process` and `unit` with its `server`.
+
+    Where only systemd holds the socket, the service that it activates is named instead of systemd.
+    """
+    units, pid = get_known_facts(seen, "units"), owner.get("pid", 0)
+    on_host = space is None or space.host
+    socket = find_socket_unit(units, local) if on_host and isinstance(units, UnitsFacts) else None
+    found = dict(owner)
+    if socket is not None and pid <= 1:
+        found |= {"pid": 0, "process": (socket.service or socket.name).rpartition(".")[0], "unit": socket.service}
+    process, unit = found.get("process", ""), found.get("unit", "")
+    software = next((one for one in _SOFTWARE if re.fullmatch(one.process, process)), _UNKNOWN_SOFTWARE)
+    if socket is not None and not software.listens_again:
+        return found | {"server": _describe_socket_unit(socket)}
+    backlog, source = _find_backlog(software, configs.get(pid, ()), local)
+    server = Server(
+        backlog=backlog,
+        source=sanitize_text(source, 200),
+        setting=software.setting,
+        socket_unit=socket.name if socket else "",
+        restart=unit,
+        loses_netns=space is not None and _dies_with_server(space, pid, unit),
+    )
+    return found | {"server": server}
+
+
+def _describe_socket_unit(socket: SocketUnit) -> Server:
+    # Without a Backlog= of its own, a service may still have shortened the queue by calling listen() again.
+    explicit = 0 < socket.backlog < UNLIMITED
+    return Server(
+        backlog=socket.backlog if explicit else None,
+        source=socket.name if explicit else "",
+        setting=f"Backlog= in {socket.name}",
+        socket_unit=socket.name,
+        restart=socket.name,
+    )
+
+
+def _dies_with_server(space: Namespace, pid: int, unit: str) -> bool:
+    """Whether nothing else keeps the namespace alive: a mount, or another process such as a pod's pause container."""
+    if space.host or space.mounted:
+        return False
+    return space.pid == pid or bool(unit and space.unit == unit) or bool(space.container and not space.pod)
+
+
+def _find_backlog(software: _Software, statements: Sequence[Statement], local: str) -> tuple[int | None, str]:
+    """The backlog that the configuration sets for this socket, and where."""
+    for statement in statements:
+        if not statement.file and (given := re.fullmatch(r"--backlog (\d{1,9})", statement.text)):
+            return int(given[1]), "its command line"
+    if Statement("", 0, "files") not in statements or len(statements) >= MAX_STATEMENTS:
+        return None, ""
+    relevant = list(statements)
+    if software.listen:
+        sections = _split_sections(software, statements)
+        relevant = [one for section in sections if _listens_at(software, section, local) for one in section]
+    for pattern in software.backlogs:
+        for statement in reversed(relevant):  # a later statement overrides an earlier one
+            if found := re.match(pattern, statement.text):
+                value = int(found[1])
+                return value if 0 <= value < UNLIMITED else UNLIMITED, f"{statement.file}:{statement.line}"
+    return (software.default, "its default") if relevant and software.default else (None, "")
+
+
+def _split_sections(software: _Software, statements: Sequence[Statement]) -> Iterator[Sequence[Statement]]:
+    section: list[Statement] = []
+    for statement in statements:
+        starts = software.section and re.match(software.section, statement.text)
+        if section and (starts or statement.file != section[-1].file):
+            yield section
+            section = []
+        section.append(statement)
+    yield section
+
+
+def _listens_at(software: _Software, section: Sequence[Statement], local: str) -> bool:
+    found = (re.match(software.listen, statement.text) for statement in section)
+    addresses = [address for one in found if one for address in one[1].split(",")]
+    # In nginx, `listen 80` is IPv4 only. For Redis, a bare port covers both families.
+    return any(_is_same_socket(address, local, bare_is_ipv4=software.process == "nginx") for address in addresses)
+
+
+def _is_same_socket(configured: str, local: str, *, bare_is_ipv4: bool) -> bool:
+    if local.startswith("/"):
+        return configured.removeprefix("unix:").removeprefix("unix@") == local
+    host, _, port = configured.rpartition(":")
+    bound, _, bound_port = local.rpartition(":")
+    if port != bound_port:
+        return False
+    if host in ("", "*", "0.0.0.0"):  # noqa: S104 - compared, not bound
+        return not bare_is_ipv4 or bound == "0.0.0.0"  # noqa: S104
+    return host.strip("[]") == bound.strip("[]").replace("*", "::")

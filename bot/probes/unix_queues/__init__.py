@@ -1,0 +1,150 @@
+"""Watches the accept queues of listening unix sockets.
+
+The kernel has no counter for a full unix queue: the client's connect() fails with EAGAIN, or blocks. A burst can fill
+and leave a queue within a second, so the probe samples /proc/net/unix throughout the visit. It does so only in network
+namespaces where an application listens on a unix socket.
+"""
+
+import re
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
+from bot.core.text import sanitize_text
+from bot.core.visit.probe import (
+    SAMPLES,
+    Cost,
+    Facts,
+    Gather,
+    JoinedFacts,
+    ParseError,
+    PartialFacts,
+    Probe,
+    Reading,
+    Sampling,
+    Scope,
+)
+from bot.core.visit.scripts import read_script
+from bot.probes._server import PRINT_SERVER_CONFIG, Server, ServerConfigs, describe_server, split_server_configs
+from bot.probes._text import get_known_facts, require_evidence, require_tools
+from bot.probes.netns import get_namespaces, label_namespaces
+from bot.probes.units import UnitsFacts
+
+MAX_NAMESPACES = 16
+"""Namespaces that are sampled continuously. Any others are read once in each sample of the visit."""
+MAX_OWNERS = 4
+"""Crowded sockets whose process and configuration are looked up."""
+MIN_WAITING = 4
+"""A queue is ignored unless this many connections wait in it at once."""
+
+
+class UnixListener(Facts):
+    """A listening unix socket at which at least 4 connections waited during the visit."""
+
+    netns: str
+    """Id of its network namespace."""
+    netns_label: str
+    """Readable name of that namespace: "host", a pod, a container or a unit."""
+    local: str
+    """Its path; an abstract name starts with "@"."""
+    limit: int | None
+    """Limit of the queue: the smaller of the application's backlog and somaxconn at the time of listen(). Null when
+    `ss` did not report it."""
+    peak: int
+    """Most connections that were seen waiting. The queue is full when this exceeds `limit`."""
+    lowest: int
+    """Fewest connections that were seen waiting."""
+    samples: int
+    """Number of times that the queue was read."""
+    pid: int = 0
+    """Pid of a process that has it open; 0 when none was found, or the queue was never half full."""
+    process: str = ""
+    """Name of that process; empty when it is unknown."""
+    unit: str = ""
+    """Its service unit; empty when there is none."""
+    server: Server = Server()
+    """How the server sets its backlog, and what has to restart for a new limit to apply."""
+
+
+class UnixQueueFacts(PartialFacts):
+    """Unix sockets at which connections waited to be accepted."""
+
+    listeners: list[UnixListener]
+    """The listeners by namespace and path."""
+
+
+class _Row(NamedTuple):
+    """One queue in one sample."""
+
+    limit: int
+    looks: int
+    lowest: int
+    peak: int
+    path: str
+
+
+_QUEUE = re.compile(r"queue (\d{1,20}) (\d{1,20}) (\d{1,10}) (\d{1,10}) (\d{1,10}) (\d{1,10}) (.+)")
+_OWNER = re.compile(r"owner (\d{1,20}) (\d{1,10}) ?(.*)")
+
+
+def parse(readings: Sequence[Reading], seen: JoinedFacts) -> UnixQueueFacts:
+    """Combine the samples so far into one entry for each socket. Raises ParseError."""
+    require_evidence(seen, "netns")
+    rows: dict[tuple[str, str], list[_Row]] = {}
+    owners: dict[str, dict[str, Any]] = {}
+    configs: ServerConfigs = {}
+    for reading in readings:
+        text, configs = split_server_configs(reading.text)
+        for line in filter(str.strip, text.splitlines()):
+            if queue := _QUEUE.fullmatch(line):
+                limit, looks, lowest, peak = map(int, queue.group(3, 4, 5, 6))
+                rows.setdefault((queue[1], queue[2]), []).append(_Row(limit, looks, lowest, peak, queue[7]))
+            elif owner := _OWNER.fullmatch(line):
+                owners[owner[1]] = _describe_owner(int(owner[2]), owner[3], seen)
+            else:
+                raise ParseError(f"expected a queue or its owner, got {line[:60]!r}")
+    listeners = []
+    for (netns, inode), found in rows.items():
+        path = sanitize_text(found[-1].path, 120)
+        listeners.append(
+            UnixListener(
+                netns=netns,
+                netns_label=label_namespaces(seen)[netns],
+                local=path,
+                limit=max(row.limit for row in found) or None,
+                peak=max(row.peak for row in found),
+                lowest=min(row.lowest for row in found) if len(found) == len(readings) else 0,
+                samples=sum(row.looks for row in found),
+                **describe_server(owners.get(inode, {}), path, get_namespaces(seen).get(netns), configs, seen),
+            )
+        )
+    return UnixQueueFacts(listeners=sorted(listeners, key=lambda one: (one.netns, one.local)))
+
+
+def _describe_owner(pid: int, process: str, seen: JoinedFacts) -> dict[str, Any]:
+    units = get_known_facts(seen, "units")
+    of_pid: Mapping[str, str] = units.of_pid if isinstance(units, UnitsFacts) else {}
+    return {"pid": pid, "process": sanitize_text(process.strip(), 64), "unit": of_pid.get(str(pid), "")}
+
+
+PROBE = Probe(
+    name="unix_queues",
+    question="Do connections wait at a listening unix socket?",
+    script=require_tools("awk", "sleep")
+    + PRINT_SERVER_CONFIG
+    + read_script(__name__, "watch.sh", MAX_OWNERS=MAX_OWNERS, MIN_WAITING=MIN_WAITING, LAST_SAMPLE=SAMPLES),
+    parse=parse,
+    facts=UnixQueueFacts,
+    scope=Scope.NETNS,
+    sampling=Sampling.MOMENTARY,
+    cost=Cost.MODERATE,
+    timeout=10.0,
+    max_bytes=1_048_576,
+    after=("units", "netns"),
+    labels=("units",),
+    gather=Gather(
+        (),
+        awk=read_script(__name__, "select_namespaces.awk").replace("MAX_NAMESPACES", str(MAX_NAMESPACES)),
+        between=("unix-watch",),
+    ),
+    watches=True,
+)

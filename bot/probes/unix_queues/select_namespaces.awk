@@ -1,0 +1,21 @@
+# Finds the network namespaces in which an application listens on a unix socket, and asks for them to be watched.
+function unix_queues(   i, k, word, found) {
+  if (SAMPLE == 1) {
+    if (OWN && unix_queues_has_server(OWN)) { found++; carry("unix-watch " ID[OWN] " " PID[OWN]) }
+    for (i = 1; i <= SPACES; i++) if (i != OWN && unix_queues_has_server(i)) {
+      if (found++ < MAX_NAMESPACES) carry("unix-watch " ID[i] " " PID[i]); else carry("unix-once " ID[i] " " PID[i])
+    }
+  }
+  for (k = 1; k <= LINES; k++) if (CARRIED[k] ~ /^unix-(watch|once) /) ask(CARRIED[k])
+}
+# The sockets of systemd, D-Bus and container runtimes are on every host, and serve no application traffic.
+function unix_queues_has_server(i,   path, line, word, found) {
+  path = net(i, "unix")
+  while (!found && (getline line <path) > 0) {
+    split(line, word)
+    found = word[4] == "00010000" && word[8] != "" &&
+      word[8] !~ /^(\/var)?\/run\/(systemd|dbus|udev|user|lvm|containerd|docker|crio)|^\/var\/lib\/kubelet|^\/tmp\/(ssh-|\.X11)|^@/
+  }
+  close(path)
+  return found
+}

@@ -1,0 +1,12 @@
+about: The queue never falls below half of its limit, so a longer one would fill up too.
+facts:
+  sysctl_net: {namespaces: {"1": {net.core.somaxconn: "128"}}}
+  unix_queues:
+    listeners:
+      - {netns: "1", netns_label: host, local: /run/php/www.sock, samples: 60, pid: 81, process: php-fpm8.2, limit: 128, peak: 129, lowest: 64, unit: php-fpm.service, server: {backlog: 4096, source: "/etc/php/www.conf:9", setting: listen.backlog, restart: php-fpm.service}}
+expect:
+  status: critical
+  findings:
+    - id: unix-queue-full
+      cause: a longer queue cannot help
+      offers: []

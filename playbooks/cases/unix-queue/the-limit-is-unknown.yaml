@@ -1,0 +1,9 @@
+about: ss did not report the backlog.
+facts:
+  sysctl_net: {namespaces: {"1": {net.core.somaxconn: "4096"}}}
+  unix_queues:
+    listeners:
+      - {netns: "1", netns_label: host, local: /run/php/www.sock, samples: 60, pid: 81, process: php-fpm8.2, limit: null, peak: 129, lowest: 0}
+expect:
+  status: unknown
+  undecided: [unix-queue-full]

@@ -1,0 +1,118 @@
+name: unix-queue
+title: Unix socket queues
+about: Are clients turned away because the accept queue of a unix socket is full?
+probes: [unix_queues, sysctl_net]
+
+findings:
+  - id: unix-queue-full
+    title: Unix socket backlog full
+    each: unix_queues.listeners
+    as: q
+    let:
+      somaxconn: int(sysctl(q.netns, "net.core.somaxconn"))
+      room: q.limit
+      target: min(65535, max(4096, 2 * room))
+      # The kernel keeps the smaller of the server's backlog and somaxconn, as they were when it called listen().
+      own_limit: "q.server.backlog != null ? q.server.backlog <= room : room < somaxconn"
+      stale: "!own_limit && room < somaxconn"
+      capped: "!own_limit && !stale"
+      # A queue that never drains belongs to an overloaded server, and a longer one would fill up too.
+      overloaded: 2 * q.lowest >= room
+      name: 'q.process == "" ? "a server" : q.process'
+      limit: >-
+        capped ? "net.core.somaxconn"
+        : stale ? "the limit from when it started"
+        : q.server.source == "" ? "the application's backlog" : "the application's backlog (" + q.server.source + ")"
+    # The peak of a burst falls between two samples, so nearly full counts. Backlogs below 16 are small by design.
+    when: "room >= 16 ? double(q.peak) >= 0.8 * double(room) : q.peak > room && overloaded"
+    severity:
+      critical: q.peak > room
+      else: warning
+    scope:
+      netns: q.netns
+      process: q.process
+      local: q.local
+      pid: q.pid
+    evidence:
+      peak: q.peak
+      lowest: q.lowest
+      limit: room
+      limited_by: limit
+      somaxconn: somaxconn
+      process: q.process
+      unit: q.unit
+      socket_unit: q.server.socket_unit
+      namespace: q.netns_label
+      samples: q.samples
+    say: "{name} on {q.local} in {q.netns_label}: accept queue reached {min(q.peak, room)} of {room}"
+    because: >-
+      When the queue of a unix socket is full, a non-blocking connect() fails at once with EAGAIN, which nginx turns
+      into a 502, and a blocking one waits. No kernel counter records it. The queue is limited to {room} by {limit};
+      somaxconn is {somaxconn}. {overloaded
+      ? "It never drained during the visit, so the server is slower than its clients and a longer queue cannot help."
+      : "It drains between bursts, so a longer queue can absorb them."}
+    harm: '{name} {q.peak > room ? "is turning away" : "is close to turning away"} unix socket clients'
+    relief: "{name} is keeping up with its unix socket"
+    short: >-
+      The accept queue of {q.local} {overloaded ? "stays at" : "reached"} {min(q.peak, room)}/{room}, capped by {limit}.
+    units:
+      peak: {label: Most waiting, unit: connections}
+      lowest: {label: Fewest waiting, unit: connections}
+      limit: {label: Limit, unit: connections}
+      limited_by: {label: Limited by}
+      somaxconn: {label: net.core.somaxconn}
+      process: {label: Process}
+      unit: {label: Service}
+      socket_unit: {label: Socket unit}
+      namespace: {label: Network namespace}
+      samples: {label: Samples}
+    by_hand:
+      - say: >-
+          {overloaded ? "Add workers (php-fpm: pm.max_children, gunicorn: --workers), or find out what slows the
+          requests down. The queue never drains, so a longer one cannot help" : ""}
+      - say: >-
+          {overloaded || !own_limit ? "" : q.server.setting != "" ? "Raise the application's backlog: " + q.server.setting
+          : "Raise the backlog that the application passes to listen()"}
+      - say: >-
+          {overloaded || room < somaxconn ? ""
+          : q.server.loses_netns ? "Set net.core.somaxconn=" + string(target) + " where its network namespace is created
+          (docker run --sysctl, securityContext.sysctls), because a restart replaces the namespace"
+          : "Raise net.core.somaxconn to " + string(target)}
+      - say: >-
+          {overloaded ? "" : q.server.restart == "" ? "Restart the server to apply the new limit"
+          : "Restart " + q.server.restart + " to apply the new limit"}
+      - say: Watch the queue. It is full when Recv-Q exceeds Send-Q
+        run: "watch -n 0.2 ss -xl src {q.local}"
+    offer:
+      - action: sysctl.set
+        when: capped && target > room && !overloaded && !q.server.loses_netns
+        with:
+          netns: "{q.netns}"
+          key: net.core.somaxconn
+          value: "{string(target)}"
+        say: >-
+          {q.server.backlog != null ? "The queue will hold " + string(min(target, q.server.backlog)) + " connections."
+          : "This helps if " + name + " asks for a backlog above " + string(room) + "."}{q.server.restart == ""
+          ? " It keeps the old limit until you restart it: netdiag found no service for it." : ""}
+        then:
+          action: service.restart
+          together: true
+          when: q.server.restart != ""
+          with:
+            unit: "{q.server.restart}"
+          say: A reload would keep the old backlog.
+      - action: service.restart
+        when: stale && !overloaded && q.server.restart != "" && !q.server.loses_netns
+        with:
+          unit: "{q.server.restart}"
+        say: >-
+          {name} is configured for a longer queue ({q.server.source}) and somaxconn is {somaxconn}, but the socket
+          still has the limit of {room} from when it started.
+    looks_like:
+      - "A burst that fits: the queue must reach 80 % of its limit."
+      - "A backlog that is small by design: below 16, the queue must be full and never drain."
+      - >-
+        Bursts further apart than the visit is long (3 s) can be missed. The client's log then shows "Resource
+        temporarily unavailable".
+    sources:
+      - unix(7), listen(2); linux net/unix/af_unix.c, unix_stream_connect() and unix_seq_show()

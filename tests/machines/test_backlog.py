@@ -1,0 +1,217 @@
+"""One card and one approval end an accept queue overflow of each real server, as its clients see it."""
+
+from dataclasses import dataclass, field, replace
+
+import pytest
+
+from tests.machines.clients import clients
+from tests.machines.controller import Netdiag
+from tests.machines.machine import Machine
+
+STALL = """#!/bin/sh
+# Stands in for slow storage: the unit's processes stop for 1.5 s out of every 2.
+signal() { kill -"$1" $(cat "$(find /sys/fs/cgroup -path "*/$UNIT/cgroup.procs" | head -n 1)") 2>/dev/null; }
+while :; do signal STOP; sleep 1.5; signal CONT; sleep 0.5; done
+"""
+APP = """
+def app(environ, start):
+    start("200 OK", [("Content-Length", "2")])
+    return [b"ok"]
+"""
+ACTIVATED = """
+import socket
+listener = socket.socket(fileno=3)
+while True:
+    client, _ = listener.accept()
+    with client:
+        try:
+            client.recv(4096)
+            client.sendall(b"HTTP/1.0 200 OK\\r\\n\\r\\n")
+        except OSError:
+            continue
+"""
+SOCKET = "printf '[Socket]\\nListenStream=8080\\n' >/etc/systemd/system/app.socket"
+FPM = "$(basename /lib/systemd/system/php*-fpm.service)"
+NGINX_TO_FPM = """
+echo '<?php echo "ok";' >/srv/page.php
+echo 'server { listen 8080; location / { include fastcgi_params; fastcgi_param SCRIPT_FILENAME /srv/page.php;
+  fastcgi_pass unix:/run/php/pool.sock; } }' >/etc/nginx/conf.d/app.conf
+sed -i 's|^listen = .*|listen = /run/php/pool.sock\\nlisten.backlog = 4096|' /etc/php/*/fpm/pool.d/www.conf
+sed -i 's/worker_connections .*/worker_connections 4096;/; 1i worker_rlimit_nofile 8192;' /etc/nginx/nginx.conf
+systemctl start nginx
+"""
+
+
+def service(command: str) -> str:
+    return f"printf '[Service]\\nWorkingDirectory=/srv\\nExecStart={command}\\n' >/etc/systemd/system/app.service"
+
+
+@dataclass(frozen=True)
+class Server:
+    set_up: str
+    unit: str
+    process: str
+    backlog: range
+    """The limit of its queue after the fix."""
+    start: str = ""
+    restarts: str = ""
+    queue: str = "-t sport = :8080"
+    rate: int = 150
+    client: dict[str, str] = field(default_factory=dict)
+
+
+SERVERS = {
+    "nginx": Server(
+        "echo 'server { listen 8080 backlog=4096; return 200 ok; }' >/etc/nginx/conf.d/app.conf",
+        "nginx.service",
+        "nginx",
+        range(4096, 4097),
+    ),
+    "haproxy": Server(
+        "printf 'frontend app\\n bind :8080\\n http-request return status 200\\n' >>/etc/haproxy/haproxy.cfg",
+        "haproxy.service",
+        "haproxy",
+        range(4096, 4097),
+    ),
+    "php-fpm": Server(NGINX_TO_FPM, FPM, "php-fpm", range(4096, 4097), queue="-x src /run/php/pool.sock"),
+    "gunicorn": Server(service("/usr/bin/gunicorn -b :8080 app:app"), "app.service", "gunicorn", range(2048, 2049)),
+    "postgresql": Server(
+        """cd /etc/postgresql/*/main; printf "listen_addresses = '*'\\nport = 8080\\n" >>postgresql.conf""",
+        "postgresql@$(ls /etc/postgresql)-main.service",
+        "postgres",
+        range(200, 245),
+        rate=105,
+        # A startup packet for protocol 0.0: the server answers with an error that names the protocol.
+        client={"send": "\0\0\0\x08\0\0\0\0", "expect": "protocol"},
+    ),
+    "redis": Server(
+        "sed -i 's/^bind .*/bind 0.0.0.0/; s/^port .*/port 8080/; s/^protected-mode .*/protected-mode no/' /etc/redis/redis.conf",  # noqa: E501
+        "redis-server.service",
+        "redis-server",
+        range(511, 512),
+        client={"send": "PING\r\n", "expect": "PONG"},
+    ),
+    "socket unit": Server(
+        f"{SOCKET}; {service('/usr/bin/python3 activated.py')}",
+        "app.service",
+        "python3",
+        range(4096, 4097),
+        start="app.socket app.service",
+        restarts="app.socket",
+    ),
+    "gunicorn behind a socket unit": Server(
+        f"{SOCKET}; {service('/usr/bin/gunicorn app:app')}",
+        "app.service",
+        "gunicorn",
+        range(2048, 2049),
+        start="app.socket app.service",
+    ),
+}
+
+
+def start_stalling(machine: Machine, server: Server) -> str:
+    """Start the server with somaxconn at 128, and return the name of its unit."""
+    machine.write("/srv/app.py", APP)
+    machine.write("/srv/activated.py", ACTIVATED)
+    machine.write("/srv/stall.sh", STALL)
+    machine.sh(server.set_up)
+    unit = machine.sh(f"echo {server.unit}")
+    machine.sh(f"sysctl -w net.core.somaxconn=128; systemctl daemon-reload; systemctl start {server.start or unit}")
+    machine.wait_until(f"ss -Hln {server.queue} | grep -q LISTEN")
+    machine.sh(f"sleep 1; systemd-run --unit=stall --setenv=UNIT={unit} sh /srv/stall.sh")
+    return unit
+
+
+def read_backlog(machine: Machine, server: Server) -> int:
+    words = machine.sh(f"ss -Hln {server.queue}").split()
+    return int(words[words.index("LISTEN") + 2])
+
+
+def find_cause(report: dict) -> dict:
+    (cause,) = (one for one in report["findings"] if one["severity"] != "info" and not one["explained_by"])
+    return cause
+
+
+@pytest.mark.parametrize("name", SERVERS)
+def test_one_approval_ends_the_overflow(machine: Machine, netdiag: Netdiag, name: str) -> None:
+    server = SERVERS[name]
+    unit = start_stalling(machine, server)
+    with clients(machine, 8080, rate=server.rate, **server.client) as load:
+        assert load.measure(4).failed
+        report = netdiag.diagnose(machine, "listen-queue", "unix-queue")
+        assert report["proposals"], report
+        cause, (fix,) = find_cause(report), report["proposals"]
+        assert cause["scope"]["process"].startswith(server.process)
+        assert cause["evidence"]["unit"] == unit
+        assert fix["summary"].partition(", then ")[2].startswith(f"restart {server.restarts or unit}")
+        result = netdiag.approve(fix["change"])
+        assert (result["state"], result["effect"]) == ("done", "resolved"), result
+        assert netdiag.pending() == []
+        assert read_backlog(machine, server) in server.backlog
+        assert set(load.measure(6).outcomes) == {"ok"}
+
+
+def test_a_rollback_lowers_somaxconn_and_leaves_the_server_running(machine: Machine, netdiag: Netdiag) -> None:
+    server = SERVERS["nginx"]
+    start_stalling(machine, server)
+    with clients(machine, 8080, rate=server.rate) as load:
+        load.measure(2)
+        (fix,) = netdiag.diagnose(machine, "listen-queue")["proposals"]
+        netdiag.approve(fix["change"])
+    started = machine.sh("systemctl show -p InvocationID nginx")
+    assert netdiag.cli("revert", fix["change"]).status == 0
+    (rollback,) = netdiag.pending()
+    assert netdiag.approve(rollback["change"])["state"] == "done"
+    assert machine.sh("sysctl -n net.core.somaxconn") == "128"
+    assert (read_backlog(machine, server), machine.sh("systemctl show -p InvocationID nginx")) == (4096, started)
+
+
+def test_a_server_that_started_before_somaxconn_was_raised_is_only_restarted(
+    machine: Machine, netdiag: Netdiag
+) -> None:
+    server = SERVERS["redis"]
+    start_stalling(machine, server)
+    machine.sh("sysctl -w net.core.somaxconn=4096")
+    refused = netdiag.cli("propose", "web", "service.reload", "unit=redis-server", "--reason=test")
+    assert "CanReload=no" in refused.text
+    with clients(machine, 8080, rate=server.rate, **server.client) as load:
+        assert load.measure(4).failed
+        (fix,) = netdiag.diagnose(machine, "listen-queue")["proposals"]
+        assert fix["commands"] == [["systemctl", "restart", "redis-server.service"]]
+        assert netdiag.approve(fix["change"])["effect"] == "resolved"
+        assert set(load.measure(4).outcomes) == {"ok"}
+
+
+OWN_LIMITS = {
+    "nginx": ("sed -i s/4096/128/ /etc/nginx/conf.d/app.conf", "backlog=", "/etc/nginx/conf.d/app.conf:1"),
+    "haproxy": ("echo ' backlog 128' >>/etc/haproxy/haproxy.cfg", "backlog in", "/etc/haproxy/haproxy.cfg:"),
+    "php-fpm": ("sed -i 's/= 4096/= 128/' /etc/php/*/fpm/pool.d/www.conf", "listen.backlog", "pool.d/www.conf:"),
+    "gunicorn": ("echo 'backlog = 128' >/srv/gunicorn.conf.py", "--backlog", "/srv/gunicorn.conf.py:1"),
+    "redis": ("sed -i 's/^tcp-backlog .*/tcp-backlog 128/' /etc/redis/redis.conf", "tcp-backlog", "redis.conf:"),
+    "socket unit": ("echo Backlog=128 >>/etc/systemd/system/app.socket", "Backlog=", "app.socket"),
+}
+
+
+@pytest.mark.parametrize("name", OWN_LIMITS)
+def test_nothing_is_proposed_when_the_server_itself_asks_for_no_more_than_somaxconn(
+    machine: Machine, netdiag: Netdiag, name: str
+) -> None:
+    edit, setting, source = OWN_LIMITS[name]
+    server = replace(SERVERS[name], set_up=f"{SERVERS[name].set_up}\n{edit}")
+    start_stalling(machine, server)
+    with clients(machine, 8080, rate=server.rate, **server.client) as load:
+        assert load.measure(2).failed
+        report = netdiag.diagnose(machine, "listen-queue", "unix-queue")
+    cause = find_cause(report)
+    assert report["proposals"] == []
+    assert source in cause["evidence"]["limited_by"]
+    assert setting in cause["by_hand"][0]["say"]
+
+
+def test_nginx_applies_a_changed_backlog_at_a_reload_but_not_a_raised_somaxconn(machine: Machine) -> None:
+    server = SERVERS["nginx"]
+    start_stalling(machine, server)
+    machine.sh("sysctl -w net.core.somaxconn=4096; systemctl reload nginx; sleep 4")
+    assert read_backlog(machine, server) == 128
+    machine.sh("sed -i s/4096/2048/ /etc/nginx/conf.d/app.conf; systemctl reload nginx; sleep 4")
+    assert read_backlog(machine, server) == 2048

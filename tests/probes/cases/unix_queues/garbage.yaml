@@ -1,0 +1,3 @@
+about: a row without its numbers
+text: "queue /run/app.sock\n"
+unknown: expected a queue or its owner

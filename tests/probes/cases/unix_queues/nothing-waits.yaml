@@ -1,0 +1,4 @@
+about: no connection waited
+text: ""
+facts:
+  listeners: []
