@@ -93,10 +93,7 @@ async def draft_change(bench: ChangeContext, wish: ProposalRequest) -> Change | 
     plan = plan_offer(bench, wish.offer, wish.seen)
     if isinstance(plan, Refused):
         return refused_proposal(wish, plan.reason)
-    if wish.host.transport == "replay":
-        return refused_proposal(wish, f"{wish.host.name} is a recorded visit: it can be read, not changed", plan)
-    if wish.host.name not in bench.inventory.hosts:
-        reason = f"{wish.host.name} is not in the inventory: add it there, and write a policy, to let netdiag change it"
+    if reason := _explain_read_only(bench, wish.host):
         return refused_proposal(wish, reason, plan)
     try:
         ground = await bench.ground(wish.host)
@@ -107,6 +104,14 @@ async def draft_change(bench: ChangeContext, wish: ProposalRequest) -> Change | 
     except (ConfigError, JournalDown, ValueError) as error:
         return refused_proposal(wish, str(error), plan)
     return refused_proposal(wish, obstacle, plan) if obstacle else draft
+
+
+def _explain_read_only(context: ChangeContext, host: Host) -> str:
+    if host.transport == "replay":
+        return f"{host.name} is a recorded visit: it can be read, not changed"
+    if host.name not in context.inventory.hosts:
+        return f"{host.name} is not in the inventory: add it there, and write a policy, to let netdiag change it"
+    return ""
 
 
 async def submit_draft(bench: ChangeContext, wish: ProposalRequest, draft: Change) -> Proposal:
