@@ -191,7 +191,7 @@ async def test_a_neighbour_table_that_is_too_small_is_named_and_a_larger_one_off
         assert (full.scope["family"], full.evidence["gc_thresh3"]) == ("ipv4", 8)
         offer = proposal(report, "neighbour-table-overflow")
         assert (offer.with_["key"], offer.with_["value"]) == ("net.ipv4.neigh.default.gc_thresh3", "32")
-        assert "what fills the table" in offer.not_fixed
+        assert "filling the table" in offer.not_fixed
 
 
 async def test_a_full_connection_table_lets_the_bot_in_is_named_and_made_larger(
@@ -209,7 +209,7 @@ async def test_a_full_connection_table_lets_the_bot_in_is_named_and_made_larger(
         assert record.state is ChangeState.DONE, record.reason
         assert await kernel_lab.sh("lab-1", "sysctl -n net.netfilter.nf_conntrack_max") == "128"
         # hundreds of flows a second exceed the new limit too, so the table stays full, as the plan says
-        assert "what fills the table" in record.change.plan.not_fixed
+        assert "filling the table" in record.change.plan.not_fixed
         assert record.effect is Effect.PERSISTS, record.effect_note
 
 
