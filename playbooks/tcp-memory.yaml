@@ -1,7 +1,7 @@
 name: tcp-memory
 title: Socket memory
 about: Do TCP and UDP run out of what the kernel allows them, and who holds it?
-probes: [sockstat, tcp_ext, netns, socket_fds, left_open, sysctl_net, kernel_log]
+probes: [sockstat, tcp_ext, netns, sysctl_net, kernel_log]
 
 findings:
   - id: tcp-memory-exhausted
@@ -24,9 +24,6 @@ findings:
         sockstat.holders.take(5).map(h, (h.pid != 0 ? h.process + "[" + string(h.pid) + "]" :
         h.process == "" ? "no process" : h.process) + " in " +
         h.netns_label + " " + string(h.bytes / 1048576) + " MB").join(", ")
-      ports: >-
-        socket_fds.processes.filter(p, sockstat.holders.take(1).exists(h, h.pid == p.pid && h.close_wait > 100) &&
-        p.close_wait_port > 0 && left_open.close_wait[string(p.pid)] >= 99).map(p, p.close_wait_port)
     when: >-
       peak >= l.tcp_max || (peak >= l.tcp_pressure && size(said) > 0)
     severity: critical
@@ -97,15 +94,6 @@ findings:
         say: >-
           Frees the memory at once, and drops every connection of {top[0].process}[{top[0].pid}] in
           {top[0].netns_label}.
-      - action: sockets.kill
-        when: size(ports) == 1
-        with:
-          netns: "{top[0].netns}"
-          state: close-wait
-          port: "{ports[0]}"
-        say: >-
-          Frees the buffers of the connections that their peers have left, and nothing else; the process keeps their
-          descriptors and goes on leaking.
       - action: sysctl.set
         when: cap >= l.tcp_max + l.tcp_max / 8
         with:

@@ -1,6 +1,7 @@
 """Closes the TCP connections in one state on one port, in one network namespace.
 
-Their buffers are freed at once. The file descriptors stay open until the process closes them.
+Unsent data is dropped at once. The kernel keeps unread data and the file descriptor until the process closes the
+socket, so this does not fix a leak.
 """
 
 from typing import Literal
@@ -29,12 +30,31 @@ READ_ANY_CONNECTION = (
 )
 """sh: prints "some" if there are such connections, else "none". The first line of ss is a heading."""
 
+KILLED_FILE = "/run/netdiag.killed"
+"""Lists the connections that were closed last. Clients reconnect at once, so the port itself never stays empty."""
+
+# The cookie (sk:) distinguishes a new connection that has the same addresses and ports.
+_LIST = (
+    'rows=$(ss -tne state "$1" "( sport = :$2 )") || exit; '
+    """listed=$(printf '%s\\n' "$rows" | awk 'NR > 1 { match($0, /sk:[^ ]*/); print $3, $4, substr($0, RSTART, RLENGTH) }'); """
+)
+_FIND_SURVIVORS = _LIST + 'printf "%s\\n" "$listed" | grep . | grep -qxFf "$3"'
+
+KILL = (
+    f"""umask 077; {_LIST}printf '%s\\n' "$listed" >"$3" && ss -K -tn state "$1" "( sport = :$2 )" >/dev/null || exit; """
+    f'if {_FIND_SURVIVORS}; then echo "ss -K left connections open: it needs a kernel with CONFIG_INET_DIAG_DESTROY"; exit 1; fi'
+)
+"""sh: lists the connections in state $1 on port $2 in the file $3, and closes them. ss exits 0 even if it cannot."""
+
+READ_SURVIVORS = f'[ -f "$3" ] || exit; {_FIND_SURVIVORS} && echo some || echo none'
+"""sh: prints "some" if a connection that is listed in the file $3 is still open, else "none"."""
+
 WORDS = {
     "close-wait": (
         "end the leaked connections",
-        "Frees the memory of connections that their clients have closed.",
+        "Resets the connections that their clients have closed.",
         "data that the host still had to send on them is lost",
-        "the leak: the process keeps its file descriptors, and goes on leaking",
+        "the leak: the process keeps the file descriptors and the memory of unread data until it closes them",
     ),
     "fin-wait-2": (
         "end the half-closed connections",
@@ -64,7 +84,7 @@ class SocketsKill(NamespaceParams):
 
 
 def plan(params: SocketsKill, snapshot: Snapshot) -> Plan | Refused:
-    """Plan `ss -K` with its filter, and a check that no such connection is left."""
+    """Plan `ss -K` with its filter, and a check that the connections are gone."""
     spaces = require_facts(snapshot, "netns", NetnsFacts)
     if isinstance(spaces, Refused):
         return spaces
@@ -84,10 +104,15 @@ def plan(params: SocketsKill, snapshot: Snapshot) -> Plan | Refused:
         argv=(*enter, "sh", "-c", READ_ANY_CONNECTION, "sh", params.state, port),
         expect="some",
     )
+    survivors = HostCheck(
+        about=f"earlier {read.about}",
+        argv=(*enter, "sh", "-c", READ_SURVIVORS, "sh", params.state, port, KILLED_FILE),
+        expect="none",
+    )
     return Plan(
-        steps=((*enter, "ss", "-K", "-tn", "state", params.state, f"( sport = :{port} )"),),
+        steps=((*enter, "sh", "-c", KILL, "sh", params.state, port, KILLED_FILE),),
         precondition=(*target, read),
-        verify=(*target, read.model_copy(update={"expect": "none"})),
+        verify=(*target, survivors),
         risk=Risk.HIGH,
         summary=(
             f"end all TCP connections in state {params.state} on local port {port}"
@@ -95,6 +120,7 @@ def plan(params: SocketsKill, snapshot: Snapshot) -> Plan | Refused:
         ),
         title=f"{title} on port {port}{f' of {owner}' if owner else ''}",
         does=does,
+        told=(f"Lists the connections in {KILLED_FILE}, and closes them with ss -K.",),
         impact=impact,
         not_fixed=rest,
     )

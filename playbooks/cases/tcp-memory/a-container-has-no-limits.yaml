@@ -6,8 +6,6 @@ facts:
   sysctl_net: {}
   kernel_log: {events: [{kind: tcp-out-of-memory, last_seconds_ago: 5.0}]}
   sockstat: {tcp_mem_pages: 500000, tcp_orphan: 90000, limits: null}
-  socket_fds: {}
-  left_open: {}
 expect:
   status: ok
   measures:

@@ -14,8 +14,6 @@ facts:
     holders:
       - {pid: 53129, process: legacy-api, start_time: 77, netns: "2", netns_label: web/legacy-api, pod: web/legacy-api, sockets: 5336, bytes: 150000000, unread: 149000000, close_wait: 5335}
       - {pid: 0, netns: "1", netns_label: host, sockets: 3, bytes: 2000000}
-  socket_fds: {processes: [{pid: 53129, process: legacy-api, netns: "2", close_wait_port: 9000}, {pid: 7, close_wait_port: 80}]}
-  left_open: {close_wait: {"53129": 100}}
 expect:
   status: critical
   findings:
@@ -25,6 +23,5 @@ expect:
       summary: 42400 of 42360 pages, held by legacy-api[53129]
       offers:
         - {action: process.terminate, with: {pid: 53129, start_time: 77}, say: in web/legacy-api}
-        - {action: sockets.kill, with: {netns: "2", state: close-wait, port: 9000}, say: goes on leaking}
         - {action: sysctl.set, with: {netns: host, key: net.ipv4.tcp_mem, value: "42360 56480 84720"}, say: A stopgap}
     - {id: tcp-memory-pressure, explained_by: tcp-memory-exhausted, offers: [{action: sysctl.set}]}

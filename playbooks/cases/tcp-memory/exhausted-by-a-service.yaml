@@ -10,8 +10,6 @@ facts:
     limits: {tcp_pressure: 28243, tcp_max: 42360, udp_max: 84720, max_orphans: 8192, tcp_mem: "21180 28243 42360", udp_mem: "42360 56480 84720", available: 1, page_size: 4096, memory: 694157312}
     holders_known: true
     holders: [{pid: 99, process: api, start_time: 77, netns: "1", netns_label: host, unit: api.service, sockets: 20, bytes: 170000000, unread: 165000000}]
-  socket_fds: {}
-  left_open: {}
 expect:
   status: critical
   findings:

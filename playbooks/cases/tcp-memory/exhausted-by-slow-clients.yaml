@@ -10,8 +10,6 @@ facts:
     limits: {tcp_pressure: 28243, tcp_max: 42360, udp_max: 84720, max_orphans: 8192, tcp_mem: "21180 28243 42360", udp_mem: "42360 56480 84720", available: 1, page_size: 4096, memory: 4294967296}
     holders_known: true
     holders: [{pid: 99, process: api, start_time: 77, netns: "1", netns_label: host, unit: api.service, sockets: 9000, bytes: 170000000, unread: 40000, unsent: 160000000, close_wait: 180}]
-  socket_fds: {processes: [{pid: 99, process: api, netns: "1", close_wait_port: 443, by_state: {close_wait: 180}}]}
-  left_open: {close_wait: {"99": 40}}
 expect:
   status: critical
   findings:

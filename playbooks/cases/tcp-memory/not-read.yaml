@@ -3,8 +3,6 @@ facts:
   units: {}
   netns: {}
   kernel_log: {}
-  socket_fds: {}
-  left_open: {}
   sysctl_net: {}
   tcp_ext: {unknown: timed out after 5 s}
   sockstat: {unknown: timed out after 20 s}

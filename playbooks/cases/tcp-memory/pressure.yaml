@@ -6,8 +6,6 @@ facts:
   sysctl_net: {}
   kernel_log: {}
   sockstat: {tcp_mem_pages: 30000, tcp_orphan: 7000, udp_mem_pages: 80000, limits: {tcp_pressure: 28243, tcp_max: 42360, udp_max: 84720, max_orphans: 8192, tcp_mem: "21180 28243 42360", udp_mem: "42360 56480 84720", available: 1, page_size: 4096, memory: 4294967296}}
-  socket_fds: {}
-  left_open: {}
 expect:
   status: warning
   findings:

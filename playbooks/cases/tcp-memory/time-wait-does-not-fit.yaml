@@ -3,8 +3,6 @@ facts:
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}, "2": {id: "2", label: web/shop}}}
   kernel_log: {}
-  socket_fds: {}
-  left_open: {}
   sysctl_net: {namespaces: {"1": {net.ipv4.tcp_max_tw_buckets: "262144"}, "2": {net.ipv4.tcp_max_tw_buckets: "5000"}}}
   tcp_ext:
     namespaces:

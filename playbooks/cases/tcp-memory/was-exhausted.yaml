@@ -6,8 +6,6 @@ facts:
   sysctl_net: {}
   kernel_log: {events: [{kind: tcp-out-of-memory, last_seconds_ago: 120.0}]}
   sockstat: {tcp_mem_pages: 100, limits: {tcp_pressure: 28243, tcp_max: 42360, udp_max: 84720, max_orphans: 8192, tcp_mem: "21180 28243 42360", udp_mem: "42360 56480 84720", available: 1, page_size: 4096, memory: 4294967296}}
-  socket_fds: {}
-  left_open: {}
 expect:
   status: ok
   findings: [{id: tcp-memory-was-exhausted, severity: info, evidence: {seconds_ago: 120.0}, summary: and is not now}]
