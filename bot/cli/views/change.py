@@ -177,7 +177,12 @@ def render_details(record: ChangeRecord, now: datetime | None) -> RenderableType
     rows: tuple[tuple[str, str | Sequence[str]], ...] = (
         ("change", change.id),
         ("state", f"{record.state}{reason}"),
-        ("effect", describe_effect(record) if record.effect_note or record.settled_at else ""),
+        (
+            "effect",
+            describe_effect(record)
+            if record.effect_note or (record.settled_at and record.state is ChangeState.DONE)
+            else "",
+        ),
         ("next step", f"{describe_action(record)}{next_step}" if next_step else ""),
         ("approved by", votes),
         ("denied by", record.denied_by or ""),

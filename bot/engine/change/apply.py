@@ -217,7 +217,8 @@ def outcome_of_answer(heard: said.HostAnswer, change: Change, *, confirming: boo
                 ChangeState.FAILED, f"the host refused, nothing was done: {reason}", data={"code": code}
             )
         case said.FailedOnHost(why, words, restored, looks):
-            end = "the old state was restored" if restored else f"NOT restored: {format_readings(looks)}"
+            left = "NOT restored" if change.plan.inverse else "current state"
+            end = "the old state was restored" if restored else f"{left}: {format_readings(looks)}"
             detail = f" ({words})" if words else ""
             return ChangeOutcome(
                 ChangeState.FAILED, f"{why}{detail}; {end}", to_readback(looks), {"restored": restored}
