@@ -15,7 +15,7 @@ findings:
     each: qdisc.queues
     as: q
     let:
-      shaper: q.kind in ["tbf", "htb", "hfsc", "cbq", "cake", "netem"]
+      shaper: ([q.kind] + q.ancestors).exists(kind, kind in ["tbf", "htb", "hfsc", "cbq", "cake", "netem"])
       adrift: >-
         q.netns in sockstat.namespaces && sockstat.namespaces[q.netns].adrift != null ?
         sockstat.namespaces[q.netns].adrift : 0
@@ -72,11 +72,21 @@ findings:
       kernel_known_to_miss_wakeups: {label: Kernel known for it}
       namespace: {label: Network namespace}
     by_hand:
-      - say: '{shaper ? "" : "If packets gather again after the queue was emptied, wake the driver"}'
+      - say: '{shaper ? "Find the qdisc or class whose rate is too low, and raise it with tc" : ""}'
         run: >-
-          nsenter -t {netns.namespaces[q.netns].pid} -n ip link set {q.device} promisc on;
-          nsenter -t {netns.namespaces[q.netns].pid} -n ip link set {q.device} promisc off
-      - say: '{shaper ? "" : "If that does not help, install a newer kernel and restart the machine"}'
+          nsenter -t {netns.namespaces[q.netns].pid} -n tc -s qdisc show dev {q.device};
+          nsenter -t {netns.namespaces[q.netns].pid} -n tc -s class show dev {q.device}
+      - say: '{shaper ? "Or delete the shaper with all its classes and filters. Its queued packets are lost" : ""}'
+        run: "nsenter -t {netns.namespaces[q.netns].pid} -n tc qdisc del dev {q.device} root"
+      - say: '{!shaper && q.driver == "hv_netvsc" ? "Toggle promiscuous mode, which can wake hv_netvsc" : ""}'
+        run: "ip link set {q.device} promisc on; ip link set {q.device} promisc off"
+      - say: >-
+          {shaper ? "" : "If the backlog returns, reset the interface from the console. This deletes its routes and IPv6
+          addresses, so apply its network configuration again afterwards"}
+        run: >-
+          nsenter -t {netns.namespaces[q.netns].pid} -n ip link set {q.device} down;
+          nsenter -t {netns.namespaces[q.netns].pid} -n ip link set {q.device} up
+      - say: '{shaper ? "" : "If that does not help, install a newer kernel and reboot"}'
     explains: [sockets-held-by-kernel, qdisc-drops, tx-timeout, driver-queue-stopped]
     looks_like:
       - A slow shaper moves packets; here not one left between two looks at both of which packets waited.
@@ -85,7 +95,7 @@ findings:
       - https://git.kernel.org/linus/93aa4792c3908eac87ddd368ee0fe0564148232b
     offer:
       - action: qdisc.reset
-        when: shaper
+        when: q.kind == "tbf" && q.parent == "root"  # a rollback cannot restore any other shaper
         with:
           netns: "{q.netns}"
           device: "{q.device}"
@@ -100,9 +110,8 @@ findings:
           device: "{q.device}"
           how: flush
         say: >-
-          Empties the queue and frees the sockets. It does not wake a driver that has stopped: packets to the same
-          peers gather again. What has helped next: promiscuous mode on and off, other channels (ethtool -L) and back,
-          and for good a fixed kernel and a reboot, each with more impact than the one before.
+          Empties the queue and frees the sockets. It does not wake a driver that has stopped: if the backlog returns,
+          follow the manual steps.
 
   - id: sockets-held-by-kernel
     title: Sockets that nobody holds
@@ -152,11 +161,11 @@ findings:
       detached_with_a_descriptor: {label: Held by processes, unit: sockets}
       namespace: {label: Network namespace}
     by_hand:
-      - say: Find the queue whose packets do not move, the one with a backlog
+      - say: Find the qdisc that has a backlog
         run: "nsenter -t {netns.namespaces[id].pid} -n tc -s qdisc | grep -B 2 'backlog [1-9]'"
-      - say: Wake its driver, and switch this off again after (promisc off). Ending processes does not help
-        run: "nsenter -t {netns.namespaces[id].pid} -n ip link set {qdisc.queues.filter(q, q.netns == id && q.qlen > 0)[0].device} promisc on"
-      - say: If that does not help, restart the machine
+      - say: >-
+          Remove its shaper or reset its interface, as `tx-queue-stuck` describes. Killing processes does not help
+      - say: If no queue has a backlog, the driver or NIC is holding the packets. Reset the interface, or reboot
     looks_like:
       - A leak of descriptors, where a process holds each of them; those are taken off here.
       - Connections in an accept queue have no owner either, but they are in the tables.
@@ -207,9 +216,11 @@ findings:
       namespace: {label: Network namespace}
     by_hand:
       - say: See whether a shaper (tbf, htb, hfsc, cake) sets the rate, and raise it if it is too low
-        run: "nsenter -t {netns.namespaces[q.netns].pid} -n tc -s qdisc show dev {q.device}"
-      - say: If there is none, the link is too slow for its load. Find who sends most
-        run: "nsenter -t {netns.namespaces[q.netns].pid} -n ss -Htnp | sort -nk 3 | tail"
+        run: >-
+          nsenter -t {netns.namespaces[q.netns].pid} -n tc -s qdisc show dev {q.device};
+          nsenter -t {netns.namespaces[q.netns].pid} -n tc class show dev {q.device}
+      - say: If there is none, the link is saturated. List the sockets with the most unsent data (Send-Q, column 4)
+        run: "nsenter -t {netns.namespaces[q.netns].pid} -n ss -Htuanp exclude listening | sort -nk 4 | tail"
     looks_like:
       - fq_codel and its like drop a packet now and then on purpose, to slow senders down; that is below one percent.
     sources:
@@ -252,7 +263,7 @@ findings:
         run: "dmesg -T | grep -w {l.name} | tail"
       - say: See the versions of driver and firmware, and install newer ones
         run: "ethtool -i {l.name}"
-      - say: If it goes on, change the cable, the slot or the card. For a virtual card, look at the load of its hypervisor
+      - say: If it continues, replace the cable or the NIC, or try another slot. On a VM, check the hypervisor's load
     looks_like:
       - Timeouts of long ago are history; here they are of this visit or of the last ten minutes.
     sources:
@@ -335,8 +346,10 @@ findings:
       discipline: {label: Shaper}
       namespace: {label: Network namespace}
     by_hand:
-      - say: See the limit, and ask who set it before you change it
-        run: "nsenter -t {netns.namespaces[q.netns].pid} -n tc -s -d qdisc show dev {q.device}"
+      - say: Show the rate limit. Find out why it was set before changing it
+        run: >-
+          nsenter -t {netns.namespaces[q.netns].pid} -n tc -s -d qdisc show dev {q.device};
+          nsenter -t {netns.namespaces[q.netns].pid} -n tc class show dev {q.device}
     looks_like:
       - "A shaper with room: it sends each packet at once."
       - "A shaper that drops or stands still: `qdisc-drops` and `tx-queue-stuck`."

@@ -10,6 +10,8 @@ The text output of `tc` is parsed, not its JSON (`tc -j`). JSON takes as much CP
 import re
 from collections.abc import Mapping, Sequence
 
+from pydantic import Field
+
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling, Scope
 from bot.probes._text import get_known_facts, measure_seconds, parse_number, require_evidence, split_by_namespace
@@ -18,6 +20,8 @@ from bot.probes.netns import NetnsFacts
 
 _NO_QUEUE = frozenset({"noqueue", "noop", "clsact", "ingress", "mq", "mqprio", "multiq"})
 """Kinds that hold no packets themselves. mq and similar ones repeat the sums of their children."""
+_MAX_DEPTH = 8
+"""The kernel's limit for nested qdiscs. It also ends a loop of parents in hostile output."""
 
 
 class Qdisc(Facts):
@@ -62,6 +66,8 @@ class Qdisc(Facts):
     """Driver of its interface; empty for a software interface, and outside the host's namespace."""
     carrier: bool | None
     """Whether its interface has carrier; null when unknown."""
+    ancestors: list[str] = Field(default_factory=list)
+    """Kinds of the qdiscs above it, its parent first, such as "htb". The kernel's default mq is left out."""
 
 
 class QdiscFacts(Facts):
@@ -172,11 +178,23 @@ def _parse_disciplines(lines: str) -> list[dict[str, str]]:
 
 def _select_leaves(disciplines: Sequence[Mapping[str, str]]) -> dict[tuple[str, str, str], Mapping[str, str]]:
     above = {(row["device"], row["parent"].partition(":")[0] + ":") for row in disciplines if row["parent"]}
+    by_handle = {(row["device"], row["handle"]): row for row in disciplines}
     return {
-        (row["device"], row["parent"] or "root", row["handle"]): row
+        (row["device"], row["parent"] or "root", row["handle"]): {**row, "ancestors": _name_ancestors(row, by_handle)}
         for row in disciplines
         if row["kind"] not in _NO_QUEUE and (row["handle"] == "0:" or (row["device"], row["handle"]) not in above)
     }
+
+
+def _name_ancestors(row: Mapping[str, str], by_handle: Mapping[tuple[str, str], Mapping[str, str]]) -> str:
+    kinds = []
+    for _ in range(_MAX_DEPTH):
+        parent = by_handle.get((row["device"], row["parent"].partition(":")[0] + ":"))
+        if parent is None:
+            break
+        kinds.append(parent["kind"])
+        row = parent
+    return " ".join(kinds)
 
 
 def _build_qdisc(
@@ -206,6 +224,7 @@ def _build_qdisc(
         drops_ever=parse_number(row["drops"]),
         driver=link.driver if link is not None else "",
         carrier=link.carrier if link is not None else None,
+        ancestors=row["ancestors"].split(),
     )
 
 
