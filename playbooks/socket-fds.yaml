@@ -72,26 +72,27 @@ findings:
       namespace: {label: Network namespace}
       top_holders: {label: Most sockets}
     by_hand:
-      - say: See which peers they were to, for whoever mends the program
+      - say: List the peers of the leaked connections, to help find the bug
         run: "nsenter -t {p.pid} -n ss -tnp state close-wait | grep -w pid={p.pid} | tail"
     explains: [fd-near-limit, acceptor-out-of-descriptors, tcp-memory-pressure, tcp-memory-exhausted]
     offer:
       - action: service.restart
-        when: p.unit != ""
+        when: p.unit != "" && !p.survives_restart
         with:
           unit: "{p.unit}"
         say: >-
-          Frees the sockets and drops every connection of {p.unit}. It does not mend the leak: they will gather again
+          Frees the sockets and drops every connection of {p.unit}. It does not fix the leak: they will accumulate
           until the program closes what its peers have closed.
       - action: process.terminate
-        when: p.unit == ""
+        when: p.unit == "" || p.survives_restart
         with:
           pid: "{p.pid}"
           start_time: "{p.start_time}"
+          kill_after: 30  # a container's PID 1 ignores SIGTERM unless it has a handler
         say: >-
           Frees the sockets and drops every connection of {p.process}[{p.pid}]. {p.pod != "" || p.container != "" ?
-          "Its container is started anew where its runtime is told to." : "Nothing is known to start it again."} It does
-          not mend the leak.
+          "Its container restarts if it has a restart policy." : "Nothing is known to start it again."} It does not
+          fix the leak.
     looks_like:
       - "A busy server: ESTABLISHED connections are no leak, however many."
       - >-
@@ -163,21 +164,22 @@ findings:
     explains: [fd-near-limit, acceptor-out-of-descriptors, tcp-memory-pressure, tcp-memory-exhausted]
     offer:
       - action: service.restart
-        when: p.unit != ""
+        when: p.unit != "" && !p.survives_restart
         with:
           unit: "{p.unit}"
         say: >-
-          Frees the sockets and drops every connection of {p.unit}. It does not mend the leak: they will gather again
+          Frees the sockets and drops every connection of {p.unit}. It does not fix the leak: they will accumulate
           until the program closes the sockets whose connection failed.
       - action: process.terminate
-        when: p.unit == ""
+        when: p.unit == "" || p.survives_restart
         with:
           pid: "{p.pid}"
           start_time: "{p.start_time}"
+          kill_after: 30  # a container's PID 1 ignores SIGTERM unless it has a handler
         say: >-
           Frees the sockets and drops every connection of {p.process}[{p.pid}]. {p.pod != "" || p.container != "" ?
-          "Its container is started anew where its runtime is told to." : "Nothing is known to start it again."} It does
-          not mend the leak.
+          "Its container restarts if it has a restart policy." : "Nothing is known to start it again."} It does not
+          fix the leak.
     looks_like:
       - "CLOSE_WAIT: those sockets are in a table, and are counted as `close-wait-leak`."
       - "An overloaded server whose clients give up: it closes their sockets a little late, and a leak never does."
@@ -237,12 +239,15 @@ findings:
       pod: {label: Pod}
       namespace: {label: Network namespace}
     by_hand:
-      - say: Let it open twice as many at once; nothing restarts
-        run: "prlimit --pid {p.pid} --nofile={2 * p.fd_limit}"
-      - say: See what it holds open. Many thousands of one kind are a leak
+      - say: Double its file descriptor limit without a restart
+        # A single number also sets the hard limit, which is usually far higher and must not be lowered.
+        run: >-
+          prlimit --pid {p.pid} --nofile={2 * p.fd_limit}: 2>/dev/null ||
+          prlimit --pid {p.pid} --nofile={2 * p.fd_limit}
+      - say: Count its open files by type. Thousands of one type suggest a leak
         run: "ls -l /proc/{p.pid}/fd | sed 's/.*-> //;s/:.*//' | sort | uniq -c | sort -n"
       - say: >-
-          If it leaks, restart it and have the leak mended. If not, raise its limit for good: LimitNOFILE= of
+          If it is leaking, restart it and fix the leak. Otherwise raise the limit permanently with LimitNOFILE= in
           {p.unit == "" ? "its service" : p.unit}
     looks_like:
       - "A leak: then `close-wait-leak` or `tcp-socket-leak` is found in the same process and explains this."

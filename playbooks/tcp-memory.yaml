@@ -64,10 +64,10 @@ findings:
       orphans: {label: Sockets without a process}
       said: {label: Kernel log}
     by_hand:
-      - say: '{size(top) == 0 || unread ? "See which connections hold data that nobody reads. The second number is bytes" : ""}'
-        run: ss -Htnp | sort -nk 2 | tail
-      - say: '{size(top) == 0 || unread ? "" : "See which clients do not take their data. The third number is bytes"}'
-        run: ss -Htnp | sort -nk 3 | tail
+      - say: '{size(top) == 0 || unread ? "List the connections with the most unread data (Recv-Q, column 2)" : ""}'
+        run: lsns -t net -no PID | xargs -I@ nsenter -t @ -n ss -Htnp | sort -nk 2 | tail
+      - say: '{size(top) == 0 || unread ? "" : "List the connections with the most unsent data (Send-Q, column 3)"}'
+        run: lsns -t net -no PID | xargs -I@ nsenter -t @ -n ss -Htnp | sort -nk 3 | tail
     explains: [tcp-memory-pressure, tcp-orphans]
     looks_like:
       - >-
@@ -78,7 +78,9 @@ findings:
       - https://docs.kernel.org/networking/ip-sysctl.html
     offer:
       - action: service.restart
-        when: 'unread && top[0].unit != "" && 2 * top[0].bytes > sockstat.tcp_mem_pages * l.page_size'
+        when: >-
+          unread && top[0].unit != "" && !top[0].survives_restart &&
+          2 * top[0].bytes > sockstat.tcp_mem_pages * l.page_size
         with:
           unit: "{top[0].unit}"
         say: >-
@@ -86,11 +88,12 @@ findings:
           reads or closes its connections.
       - action: process.terminate
         when: >-
-          unread && top[0].unit == "" && top[0].pid != 0 &&
+          unread && (top[0].unit == "" || top[0].survives_restart) && top[0].pid != 0 &&
           2 * top[0].bytes > sockstat.tcp_mem_pages * l.page_size
         with:
           pid: "{top[0].pid}"
           start_time: "{top[0].start_time}"
+          kill_after: 30  # a container's PID 1 ignores SIGTERM unless it has a handler
         say: >-
           Frees the memory at once, and drops every connection of {top[0].process}[{top[0].pid}] in
           {top[0].netns_label}.
@@ -146,8 +149,8 @@ findings:
       pages_allowed: {label: Limit, unit: pages}
       pages_grown: {label: Grown while netdiag looked, unit: pages}
     by_hand:
-      - say: See which connections hold data that nobody reads. The second number is bytes
-        run: ss -Htnp | sort -nk 2 | tail
+      - say: List the connections with the most unread data (Recv-Q, column 2)
+        run: lsns -t net -no PID | xargs -I@ nsenter -t @ -n ss -Htnp | sort -nk 2 | tail
     offer:
       - action: sysctl.set
         when: cap >= l.tcp_max + l.tcp_max / 8
@@ -194,7 +197,7 @@ findings:
     by_hand:
       - say: See how often it happens
         run: dmesg -T | grep 'tuning tcp_mem' | tail
-      - say: When it comes back, diagnose at once. netdiag then names who holds the memory
+      - say: If it happens again, run a diagnosis at once to identify the process that is holding the memory
     looks_like:
       - "Exhaustion that lasts: then `tcp-memory-exhausted` is found."
     sources:
@@ -234,8 +237,8 @@ findings:
       orphans_allowed: {label: Limit, unit: connections}
       said: {label: Kernel log}
     by_hand:
-      - say: See which peers do not answer
-        run: ss -Htn state fin-wait-1 state last-ack state closing | tail
+      - say: List the peers that are not responding
+        run: lsns -t net -no PID | xargs -I@ nsenter -t @ -n ss -Htn state fin-wait-1 state last-ack state closing | tail
     looks_like:
       - TIME_WAIT and CLOSE_WAIT sockets are no orphans.
     offer:
@@ -283,9 +286,9 @@ findings:
       pages: {label: Used, unit: pages}
       pages_allowed: {label: Limit, unit: pages}
     by_hand:
-      - say: Find the program that does not read. The first number is bytes; pods have lists of their own
-        run: ss -Huanp | sort -nk 2 | tail
-      - say: Restart it, or give UDP more memory for the time being
+      - say: List the sockets with the most unread data (Recv-Q, column 2)
+        run: lsns -t net -no PID | xargs -I@ nsenter -t @ -n ss -Huanp | sort -nk 2 | tail
+      - say: Restart their process, or raise udp_mem until the next reboot
         run: "sysctl -w net.ipv4.udp_mem={string(l.udp_max) + \" \" + string(l.udp_max * 3 / 2) + \" \" + string(l.udp_max * 2)}"
     looks_like:
       - One socket whose own buffer is full drops alone (UdpRcvbufErrors), whatever the machine has left.

@@ -1,7 +1,9 @@
-"""Ends one process with SIGTERM. The start time makes sure that it is the one that was seen, and not a reused pid."""
+"""Terminates one process. The start time makes sure that it is the one that was seen, and not a reused pid."""
 
 from collections.abc import Mapping
 from typing import Any
+
+from pydantic import Field
 
 from bot.actions._common import ProcessParams, add_start_time, check_same_process, describe_place, require_facts
 from bot.actions._way_in import read_way_in, reason_to_keep_process, reason_to_keep_service
@@ -22,6 +24,25 @@ READ_STATE = (
 """sh: prints whether process $1 with start time $2 still runs. A zombie counts as ended. The name of the process may
 have line breaks."""
 
+WAIT_SECONDS = 90
+"""Seconds that a process gets to exit when no SIGKILL follows. This is systemd's default stop timeout."""
+
+# SIGCONT lets a stopped process handle the SIGTERM, as systemd does.
+_TERMINATE = (
+    f'ended() {{ [ "$({READ_STATE})" = ended ]; }}; {SEND_TERM} || exit; kill -CONT "$1" 2>/dev/null; left=$3; '
+    'until ended "$@" || [ "$left" = 0 ]; do sleep 1; left=$((left - 1)); done; ended "$@" || '
+)
+TERMINATE = _TERMINATE + '{ echo "still running $3 s after SIGTERM; kill_after=SECONDS also sends SIGKILL"; exit 1; }'
+"""sh: sends SIGTERM to process $1 with start time $2, and waits up to $3 seconds for it to exit."""
+TERMINATE_OR_KILL = _TERMINATE + 'kill -KILL "$1"'
+
+
+class ProcessTerminate(ProcessParams):
+    """The process, and whether SIGKILL follows."""
+
+    kill_after: int | None = Field(default=None, ge=1, le=300)
+    """Seconds after SIGTERM at which it gets SIGKILL if it is still running. Without this, it only gets SIGTERM."""
+
 
 def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     """Plan a SIGTERM, and a check that the process has ended."""
@@ -39,15 +60,20 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     pid, began = str(process.pid), str(process.start_time)
     about = f"whether {process.process}[{pid}] runs"
     where = describe_place(process.pod or process.container or process.netns_label)
+    kill_after = params.kill_after if isinstance(params, ProcessTerminate) else None
+    wait = kill_after or WAIT_SECONDS
+    then = f"SIGKILL if it is still running after {wait} s" if kill_after else f"waits up to {wait} s for it to exit"
     return Plan(
-        steps=(("sh", "-c", SEND_TERM, "sh", pid),),
+        steps=(("sh", "-c", TERMINATE_OR_KILL if kill_after else TERMINATE, "sh", pid, began, str(wait)),),
+        takes=wait,
+        step_limit=wait + 30,
         precondition=(check_same_process(process.pid, process.start_time),),
         verify=(HostCheck(about=about, argv=("sh", "-c", READ_STATE, "sh", pid, began), expect="ended"),),
         risk=Risk.HIGH,
         summary=f"end {process.process}[{pid}] {where}",
         title=f"end {process.process}",
         does="Frees its memory, its connections and its file descriptors.",
-        told=(f"Asks {process.process} (process {pid}) to end.",),
+        told=(f"Sends SIGTERM to {process.process} (pid {pid}), and {then}.",),
         impact="all its connections drop, and it stays down unless something starts it again",
         not_fixed="the bug in its program: started again, it leaks again",
     )
@@ -59,8 +85,10 @@ def _reason_to_refuse(process: ProcessSockets, units: UnitsFacts, snapshot: Snap
         return why
     if not process.unit:
         return ""
-    instead = reason_to_keep_service(process.unit, units, way) or "restart that service instead"
-    return f"{process.process} belongs to {process.unit}: {instead}"
+    instead = reason_to_keep_service(process.unit, units, way)
+    if process.survives_restart and not instead:
+        return ""
+    return f"{process.process} belongs to {process.unit}: {instead or 'restart that service instead'}"
 
 
 def complete_process(typed: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
@@ -72,7 +100,7 @@ def complete_process(typed: Mapping[str, Any], snapshot: Snapshot) -> Mapping[st
 ACTION = Action(
     name="process.terminate",
     title="End a process",
-    params=ProcessParams,
+    params=ProcessTerminate,
     reads=("socket_fds", "units"),
     plan=plan,
     guide=Guide(risk="high", example={"pid": "4711"}, finds=frozenset({"start_time"}), complete=complete_process),

@@ -12,7 +12,7 @@ from bot.actions._service import (
 )
 from bot.actions._way_in import read_way_in, reason_to_keep_service
 from bot.core.change.action import Action, Refused
-from bot.core.change.change import CompareMode, HostCheck, Plan
+from bot.core.change.change import Argv, CompareMode, HostCheck, Plan
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.units import SocketUnit, UnitsFacts
@@ -21,6 +21,14 @@ SLOW_SECONDS = 180
 """Seconds that a restart may take: systemd waits 90 s for a service to stop, and again for its start."""
 _IMPACT = "open connections are closed, clients are refused until it is up, and any configuration edits take effect"
 _NOT_FIXED = "whatever made the restart necessary"
+
+WATCH_SECONDS = 5
+WATCH_SERVICE = (
+    'state() { systemctl show -p ActiveState -p ExecMainStartTimestampMonotonic "$1"; }; before=$(state "$1"); '
+    'sleep "$2"; case $before in *ActiveState=active*) [ "$(state "$1")" != "$before" ] || exit 0 ;; esac; '
+    'echo "$1 exited within $2 s of the restart; see journalctl -u $1"; exit 1'
+)
+"""sh: fails unless service $1 keeps its main process for $2 seconds. With Restart=, a crash loop often reads active."""
 
 
 def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
@@ -32,8 +40,17 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
     if isinstance(found, Refused):
         return found
     manager, unit = found
+    if unit.refuses_restart:
+        return Refused(f"systemd refuses to restart {unit.name} (RefuseManualStart or RefuseManualStop)", final=True)
+    steps: tuple[Argv, ...] = (manager_command(manager, unit, "restart"),)
+    told: tuple[str, ...] = ()
+    if unit.starts_unchecked:
+        told = (" ".join(steps[0]), f"Checks that it stays up for {WATCH_SECONDS} s.")
+        steps += (("sh", "-c", WATCH_SERVICE, "sh", unit.name, str(WATCH_SECONDS)),)
     return Plan(
-        steps=(manager_command(manager, unit, "restart"),),
+        steps=steps,
+        told=told,
+        takes=WATCH_SECONDS if unit.starts_unchecked else 0,
         precondition=check_not_restarted(manager, unit),
         verify=check_restarted(manager, unit),
         risk=Risk.HIGH,
@@ -47,7 +64,7 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
 
 
 def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> Plan | Refused:
-    """Plan that The socket is closed and opened again. It refuses to do that while the activated service is running."""
+    """Plan to close and reopen the socket. systemd refuses to do that while the activated service is running."""
     for name in (socket.name.removesuffix(".socket"), socket.service):
         if why := name and reason_to_keep_service(name, facts, read_way_in(snapshot)):
             return Refused(why, final=True)

@@ -36,13 +36,16 @@ KILLED_FILE = "/run/netdiag.killed"
 # The cookie (sk:) distinguishes a new connection that has the same addresses and ports.
 _LIST = (
     'rows=$(ss -tne state "$1" "( sport = :$2 )") || exit; '
-    """listed=$(printf '%s\\n' "$rows" | awk 'NR > 1 { match($0, /sk:[^ ]*/); print $3, $4, substr($0, RSTART, RLENGTH) }'); """
+    """listed=$(printf '%s\\n' "$rows" | """
+    """awk 'NR > 1 { match($0, /sk:[^ ]*/); print $3, $4, substr($0, RSTART, RLENGTH) }'); """
 )
 _FIND_SURVIVORS = _LIST + 'printf "%s\\n" "$listed" | grep . | grep -qxFf "$3"'
 
 KILL = (
-    f"""umask 077; {_LIST}printf '%s\\n' "$listed" >"$3" && ss -K -tn state "$1" "( sport = :$2 )" >/dev/null || exit; """
-    f'if {_FIND_SURVIVORS}; then echo "ss -K left connections open: it needs a kernel with CONFIG_INET_DIAG_DESTROY"; exit 1; fi'
+    f"""umask 077; {_LIST}printf '%s\\n' "$listed" >"$3" && """
+    'ss -K -tn state "$1" "( sport = :$2 )" >/dev/null || exit; '
+    f"if {_FIND_SURVIVORS}; then "
+    'echo "ss -K left connections open: it needs a kernel with CONFIG_INET_DIAG_DESTROY"; exit 1; fi'
 )
 """sh: lists the connections in state $1 on port $2 in the file $3, and closes them. ss exits 0 even if it cannot."""
 

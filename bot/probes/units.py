@@ -31,6 +31,12 @@ class Unit(Facts):
     """When it last became active, in microseconds since boot (ActiveEnterTimestampMonotonic); 0 without systemd."""
     can_reload: bool | None = None
     """Whether `systemctl reload` works for it (CanReload); null without systemd."""
+    refuses_restart: bool = False
+    """Whether systemd refuses `systemctl restart` for it (RefuseManualStart or RefuseManualStop)."""
+    kills_children: bool = True
+    """Whether a stop or restart kills all of its processes. False with `KillMode=process` or `none`, as cron has."""
+    starts_unchecked: bool = False
+    """Whether systemd reports a successful start without waiting for it to be ready (`Type=simple`, `exec`, `idle`)."""
 
 
 class SocketUnit(Facts):
@@ -107,7 +113,8 @@ how=$1; shift
 case $how in
   systemd)
     systemctl --no-pager show '*.service' '*.socket' -p Id -p ActiveState -p MainPID -p InvocationID \
-      -p ActiveEnterTimestampMonotonic -p CanReload -p Listen -p Backlog -p Triggers -p Accept || echo unread
+      -p ActiveEnterTimestampMonotonic -p CanReload -p Listen -p Backlog -p Triggers -p Accept \
+      -p Type -p KillMode -p RefuseManualStart -p RefuseManualStop || echo unread
     echo; echo ---
     grep -sHE '^(0:|[0-9]+:name=systemd):.*\.service' /proc/[0-9]*/cgroup ;;
   files) list_processes ;;
@@ -133,6 +140,13 @@ def find_socket_unit(facts: UnitsFacts, local: str) -> SocketUnit | None:
     # systemd shows a dual-stack socket as [::]:80, and ss as *:80.
     wanted = {local, local.replace("*:", "[::]:", 1), local.replace("*:", "0.0.0.0:", 1)}
     return next((socket for socket in facts.sockets.values() if wanted.intersection(socket.listens)), None)
+
+
+def survives_restart(facts: Facts | None, name: str, pid: int) -> bool:
+    """Whether systemd leaves this process of the service running when it restarts the service."""
+    unit = facts.units.get(name) if isinstance(facts, UnitsFacts) else None
+    # Without a main process the unit wraps an init script, which stops its daemon itself.
+    return unit is not None and not unit.kills_children and unit.main_pid not in (0, pid)
 
 
 def _parse_services(text: str) -> UnitsFacts:
@@ -192,6 +206,9 @@ def _parse_unit(block: str) -> Unit | SocketUnit | None:
         invocation=sanitize_text(values.get("InvocationID", ""), 64),
         started=started,
         can_reload={"yes": True, "no": False}.get(values.get("CanReload", "")),
+        refuses_restart="yes" in (values.get("RefuseManualStart"), values.get("RefuseManualStop")),
+        kills_children=values.get("KillMode") not in ("process", "none"),
+        starts_unchecked=values.get("Type") in ("simple", "exec", "idle"),
     )
 
 

@@ -144,7 +144,7 @@ async def test_exhausted_memory_is_traced_to_its_holder_and_given_back(here: Des
         assert "hoard[" in exhausted.summary
 
         stopgap = offered(report, "tcp-memory-exhausted", "sysctl.set")
-        assert "will fill the new limit too" in stopgap.not_fixed
+        assert "may reach the new limit too" in stopgap.not_fixed
         assert int(stopgap.with_["value"].split()[2]) <= 2 * most
 
         # the load that causes the kernel message keeps connecting to the server and would fill the memory again

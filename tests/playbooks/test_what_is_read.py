@@ -27,6 +27,7 @@ DESCRIBED = {
 
 RELEASED = {
     "MemoryHolder": {"unsent"},
+    "ProcessSockets": {"close_wait_port"},
     "Retransmitting": {"mss", "pmtu"},
     "SockstatFacts": {"holders_known", "tcp_alloc_grown"},
     "VrrpHistory": {"last_stall", "link_changes"},

@@ -30,7 +30,7 @@ from bot.probes._text import (
 )
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.socket_fds.script import GATHER, LARGE, SCRIPT
-from bot.probes.units import UnitsFacts
+from bot.probes.units import UnitsFacts, survives_restart
 
 
 class ProcessSockets(Facts):
@@ -73,6 +73,8 @@ class ProcessSockets(Facts):
     `sockets`."""
     fd_limit: int
     """Soft limit of open files; 0 when unknown or unlimited."""
+    survives_restart: bool = False
+    """Whether a restart of its unit may leave it running, as it does a cron job (`KillMode=process`)."""
 
 
 class SocketFdsFacts(PartialFacts):
@@ -148,6 +150,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> SocketFdsFacts:
                 close_wait_port=port,
                 descriptors=max(sizes.get(pid, 0), sockets),
                 fd_limit=limits.get(pid, 0),
+                survives_restart=survives_restart(units, unit, pid),
                 **_describe_owner(netns, member, unit, namespaces),
             )
         )

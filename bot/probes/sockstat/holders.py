@@ -8,7 +8,7 @@ from bot.core.visit.probe import Facts, JoinedFacts, ParseError
 from bot.probes._cgroup import parse_cgroup
 from bot.probes._text import get_known_facts, parse_number, parse_process_lines, parse_process_stat, parse_start_time
 from bot.probes.netns import Namespace, NetnsFacts
-from bot.probes.units import UnitsFacts
+from bot.probes.units import UnitsFacts, survives_restart
 
 HIDDEN = "a hidden process"
 
@@ -42,6 +42,8 @@ class MemoryHolder(Facts):
     """Bytes written that the peer has not acknowledged (skmem w)."""
     close_wait: int
     """Number of these sockets in CLOSE_WAIT."""
+    survives_restart: bool = False
+    """Whether a restart of its unit may leave it running, as it does a cron job (`KillMode=process`)."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,9 +58,8 @@ def parse_memory_holders(lines: Sequence[str], seen: JoinedFacts) -> list[Memory
     """Return the processes that use the memory, the largest first. Raises ParseError."""
     spaces, units = get_known_facts(seen, "netns"), get_known_facts(seen, "units")
     namespaces = spaces.namespaces if isinstance(spaces, NetnsFacts) else {}
-    services = units.of_pid if isinstance(units, UnitsFacts) else {}
     told, processes = _split_lines(lines)
-    found = [_build_holder(words, processes, namespaces.get(words[0]) if words else None, services) for words in told]
+    found = [_build_holder(words, processes, namespaces.get(words[0]) if words else None, units) for words in told]
     return sorted(found, key=lambda holder: -holder.bytes)
 
 
@@ -82,7 +83,7 @@ def _split_lines(lines: Sequence[str]) -> tuple[list[list[str]], _ProcessFiles]:
 
 
 def _build_holder(
-    words: Sequence[str], processes: _ProcessFiles, space: Namespace | None, services: Mapping[str, str]
+    words: Sequence[str], processes: _ProcessFiles, space: Namespace | None, units: Facts | None
 ) -> MemoryHolder:
     if len(words) != 7:  # noqa: PLR2004 - what the script prints
         raise ParseError(f"expected a namespace and six numbers, got {' '.join(words)[:60]!r}")
@@ -90,6 +91,8 @@ def _build_holder(
     member = parse_cgroup(processes.groups.get(pid, ()))
     command, fields = processes.stats.get(pid, ("", []))
     inside = space if space is not None and not space.host else None
+    services = units.of_pid if isinstance(units, UnitsFacts) else {}
+    unit = "" if member.container or member.pod else sanitize_text(services.get(str(pid), "") or member.unit, 128)
     return MemoryHolder(
         pid=pid if pid in processes.stats else 0,
         process=sanitize_text(command, 64) if pid >= 0 else HIDDEN,
@@ -98,7 +101,8 @@ def _build_holder(
         netns_label=space.label if space is not None else f"net:[{sanitize_text(words[0], 20)}]",
         container=(inside.container if inside is not None else "") or member.container[:12],
         pod=(inside.pod if inside is not None else "") or member.pod,
-        unit="" if member.container or member.pod else sanitize_text(services.get(str(pid), "") or member.unit, 128),
+        unit=unit,
+        survives_restart=survives_restart(units, unit, pid),
         sockets=sockets,
         bytes=held,
         unread=unread,

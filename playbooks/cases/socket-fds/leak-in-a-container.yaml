@@ -9,4 +9,4 @@ facts:
 expect:
   status: warning
   findings:
-    - {id: close-wait-leak, evidence: {container: shop-api, unit: "", gathered_per_hour: 600.0}, offers: [{action: process.terminate, with: {pid: 9, start_time: 77}, say: Its container is started anew}]}
+    - {id: close-wait-leak, evidence: {container: shop-api, unit: "", gathered_per_hour: 600.0}, offers: [{action: process.terminate, with: {pid: 9, start_time: 77, kill_after: 30}, say: Its container restarts}]}

@@ -9,7 +9,7 @@ expect:
       evidence: {close_wait: 150, sockets: 151, established: 0, processes_alike: 1, unit: api}
       summary: "api[8] in host holds 150 sockets in CLOSE_WAIT of 151"
       offers:
-        - {action: service.restart, with: {unit: api}, say: drops every connection of api. It does not mend the leak}
+        - {action: service.restart, with: {unit: api}, say: drops every connection of api. It does not fix the leak}
     - id: tcp-socket-leak
       severity: warning
       scope: {process: crawler}

@@ -3,11 +3,11 @@ card: |
   end legacy-api
   Frees its memory, its connections and its file descriptors.
   - Change: end legacy-api[4711] on the host
-  - Does: Asks legacy-api (process 4711) to end.
+  - Does: Sends SIGTERM to legacy-api (pid 4711), and waits up to 90 s for it to exit.
   - Risk: high
   - Impact: all its connections drop, and it stays down unless something starts it again
   - Does not fix: the bug in its program: started again, it leaks again
   There is no undo.
 plan:
-  steps: [[sh, -c, 'kill -TERM "$1"', sh, "4711"]]
+  takes: 90
   inverse: []
