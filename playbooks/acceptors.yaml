@@ -183,8 +183,10 @@ findings:
       unit: {label: Service}
       namespace: {label: Network namespace}
     by_hand:
-      - say: Let it open twice as many at once; nothing restarts
-        run: "prlimit --pid {a.pid} --nofile={2 * a.fd_limit}"
+      - say: Double its file descriptor limit without a restart
+        run: >-
+          prlimit --pid {a.pid} --nofile={2 * a.fd_limit}: 2>/dev/null ||
+          prlimit --pid {a.pid} --nofile={2 * a.fd_limit}
       - say: See what it holds open. Many thousands of one kind are a leak
         run: "ls -l /proc/{a.pid}/fd | sed 's/.*-> //;s/:.*//' | sort | uniq -c | sort -n"
       - say: >-

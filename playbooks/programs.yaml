@@ -75,7 +75,8 @@ findings:
       - say: '{low[0].unit.endsWith(".service") ? "Set LimitNOFILE=" + string(files) + ", and restart the service" : ""}'
         run: "systemctl edit {low[0].unit}"
       - say: Until it is restarted with the new limit, raise that of the running process
-        run: "prlimit --pid {low[0].pid} --nofile={files}:{files}"
+        run: >-
+          prlimit --pid {low[0].pid} --nofile={files}: 2>/dev/null || prlimit --pid {low[0].pid} --nofile={files}
     looks_like:
       - "A program that is near its limit now: `fd-near-limit` finds it without the inventory."
     sources: [https://man7.org/linux/man-pages/man2/getrlimit.2.html]
