@@ -4,8 +4,6 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from bot.probes._text import remember
-
 _UUID = r"[0-9a-f]{8}[-_][0-9a-f]{4}[-_][0-9a-f]{4}[-_][0-9a-f]{4}[-_][0-9a-f]{12}"
 _POD = re.compile(rf"pod({_UUID}|[0-9a-f]{{32}})(?![0-9a-f])")
 _CONTAINER = re.compile(
@@ -41,7 +39,7 @@ class Membership:
 
 def parse_cgroup(lines: Iterable[str]) -> Membership:
     """Parse the lines of /proc/PID/cgroup. Lines without useful content are ignored; it never raises."""
-    return _read_membership("\n".join(lines))
+    return _parse_membership("\n".join(lines))
 
 
 def _parse_membership(text: str) -> Membership:
@@ -97,6 +95,3 @@ def _parse_path(path: str) -> Membership:
         pod=pod[1].replace("_", "-") if pod is not None else "",
         unit=unit[1] if unit is not None and pod is None else "",
     )
-
-
-_read_membership = remember(_parse_membership, most=1_024)

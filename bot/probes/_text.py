@@ -3,32 +3,15 @@
 import re
 from array import array
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from functools import lru_cache
 from ipaddress import IPv4Address, IPv6Address, ip_address, ip_interface
-from typing import TypeVar, TypeVarTuple
+from typing import TypeVar
 
 from pydantic_core import from_json
 
 from bot.core.text import format_first_names
-from bot.core.visit.probe import DENIED, AllKnown, Facts, JoinedFacts, NoEvidence, ParseError, Reading, Unknown
+from bot.core.visit.probe import DENIED, Facts, JoinedFacts, NoEvidence, ParseError, Reading, Unknown
 
 T = TypeVar("T")
-Ts = TypeVarTuple("Ts")
-_LONGEST_KEPT = 4_000
-"""Characters of a text whose result is kept."""
-
-
-def remember(parse: Callable[[str, *Ts], T], *, most: int, longest: int = _LONGEST_KEPT) -> Callable[[str, *Ts], T]:
-    """Return the same function, which keeps what it found for the latest texts: the hosts of a fleet print many alike.
-
-    Longer texts are not kept, so that no host can fill the memory. Nobody may change what is returned.
-    """
-    kept = lru_cache(maxsize=most)(parse)
-
-    def read(text: str, /, *args: *Ts) -> T:
-        return kept(text, *args) if len(text) <= longest else parse(text, *args)
-
-    return read
 
 
 def require_tools(*tools: str) -> str:
@@ -123,7 +106,7 @@ def split_netns(text: str) -> tuple[Mapping[int, str], str]:
     head, gap, body = text.partition("\n\n")
     if not gap:
         raise _expect_spaces(head)
-    return _read_spaces(head), body
+    return _parse_spaces(head), body
 
 
 def _parse_spaces(head: str) -> Mapping[int, str]:
@@ -135,10 +118,6 @@ def _parse_spaces(head: str) -> Mapping[int, str]:
 
 def _expect_spaces(head: str) -> ParseError:
     return ParseError(f"expected lines of namespace and pid, got {head[:60]!r}")
-
-
-_read_spaces = remember(_parse_spaces, most=64)
-"""Many sections of a visit begin with the same lines."""
 
 
 def split_by_namespace(text: str, expected: str) -> dict[str, str]:
@@ -273,8 +252,6 @@ def get_known_facts(seen: JoinedFacts, probe: str) -> Facts | None:
 
 def require_evidence(seen: JoinedFacts, probe: str) -> None:
     """Raise NoEvidence when a probe that this one depends on ran and is unknown."""
-    if isinstance(seen, AllKnown):
-        return
     facts = seen.get(probe)
     if isinstance(facts, Unknown):
         raise NoEvidence(f"{probe} is unknown: {facts.reason}")

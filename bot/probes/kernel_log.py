@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
-from bot.probes._text import remember, require_tools
+from bot.probes._text import require_tools
 
 MOST = 400
 """Maximum number of distinct lines read in a visit. The newest are kept."""
@@ -183,7 +183,7 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> KernelLogFacts:
         row = _ROW.fullmatch(line)
         if row is None:
             raise ParseError(f"expected a count, two times and a line, got {line[:60]!r}")
-        event = _read_event(row[4])
+        event = classify_line(row[4])
         if event is None:
             continue
         ages = [None if at == "-" else max(0.0, round(reading.uptime - float(at), 1)) for at in (row[2], row[3])]
@@ -207,10 +207,6 @@ def classify_line(text: str) -> KernelEvent | None:
         if said is not None:
             return _build_event(kind, said.groupdict(), text)
     return None
-
-
-_read_event = remember(classify_line, most=1_024)
-"""Of the many patterns, a line that says nothing fits none."""
 
 
 def _build_event(kind: str, parts: Mapping[str, str | None], text: str) -> KernelEvent:

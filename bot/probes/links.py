@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling
-from bot.probes._text import FIND_RULE_SAVERS, measure_seconds, parse_number, parse_numbers, remember
+from bot.probes._text import FIND_RULE_SAVERS, measure_seconds, parse_number, parse_numbers
 
 _UP, _LOOPBACK, _PROMISCUOUS = 0x1, 0x8, 0x100
 
@@ -209,9 +209,9 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> LinksFacts:
     seconds = measure_seconds(readings)
     before, files = _split_counters(readings[0].text)
     after, later = _split_counters(readings[-1].text)
-    here = _read_interfaces(files + _LATER + later)
+    here = _parse_interfaces(files + _LATER + later)
     # one that is gone at the end is told as it was
-    gone = here if before.keys() <= after.keys() else _read_interfaces(files + _LATER + files)
+    gone = here if before.keys() <= after.keys() else _parse_interfaces(files + _LATER + files)
     links = [
         _add_counters((here if name in after else gone)[name], counters, after.get(name, counters), seconds)
         for name, counters in before.items()
@@ -293,9 +293,6 @@ def _parse_interfaces(text: str) -> Mapping[str, _Interface]:
         for name, look in _parse_files(first).items()
         if all(key in look.files for key in _NEEDED)
     }
-
-
-_read_interfaces = remember(_parse_interfaces, most=64)
 
 
 def _build_interface(name: str, first: _Files, last: _Files) -> _Interface:

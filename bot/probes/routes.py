@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Scope
-from bot.probes._text import parse_number, parse_process_lines, remember, require_evidence, split_netns
+from bot.probes._text import parse_number, parse_process_lines, require_evidence, split_netns
 
 
 class Route(Facts):
@@ -99,7 +99,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> RoutesFacts:
         inode, words = pids[pid], line.split()
         if file.endswith("ipv6_route"):
             if not _parse_hexadecimal(words, 3) & _REJECT:
-                default6.setdefault(inode, []).append(_read_ipv6_route(line))
+                default6.setdefault(inode, []).append(_parse_ipv6_route(line.split()))
             continue
         named = interfaces.setdefault(inode, {})
         if not words:
@@ -112,7 +112,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> RoutesFacts:
         if _parse_hexadecimal(words, 3) & _REJECT or words[0] in ("lo", "*"):
             refused.setdefault(inode, []).append(_format_network(words))
         else:
-            default4.setdefault(inode, []).append(_read_ipv4_route(line))
+            default4.setdefault(inode, []).append(_parse_ipv4_route(line.split()))
     if not interfaces:
         raise ParseError("no routing table")
     return RoutesFacts(
@@ -173,9 +173,6 @@ def _parse_ipv6_route(words: Sequence[str]) -> Route:
         mtu=0,
     )
 
-
-_read_ipv4_route = remember(lambda line: _parse_ipv4_route(line.split()), most=256)
-_read_ipv6_route = remember(lambda line: _parse_ipv6_route(line.split()), most=256)
 
 PROBE = Probe(
     name="routes",

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Scope
-from bot.probes._text import remember, require_evidence, require_tools, split_by_namespace
+from bot.probes._text import require_evidence, require_tools, split_by_namespace
 
 STRICT = 1
 
@@ -73,7 +73,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> RpFilterFacts:
     if not found:
         raise ParseError("no reverse path filters")
     # a namespace without values ended during the visit and is left out
-    return RpFilterFacts(namespaces={inode: _read_filters(lines) for inode, lines in found.items() if lines})
+    return RpFilterFacts(namespaces={inode: _parse_filters(lines) for inode, lines in found.items() if lines})
 
 
 def _parse_filters(lines: str) -> ReversePathFilter:
@@ -85,9 +85,6 @@ def _parse_filters(lines: str) -> ReversePathFilter:
         else:
             raise ParseError(f"expected {_EXPECTED}, got {line[:60]!r}")
     return compute_effective_filters(values)
-
-
-_read_filters = remember(_parse_filters, most=256)
 
 
 def compute_effective_filters(values: dict[str, int]) -> ReversePathFilter:

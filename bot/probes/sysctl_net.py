@@ -15,7 +15,7 @@ from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
-from bot.probes._text import remember, require_evidence, require_tools, split_by_namespace
+from bot.probes._text import require_evidence, require_tools, split_by_namespace
 
 KEYS = (
     "net.core.somaxconn",
@@ -154,21 +154,15 @@ def _parse_setting(line: str) -> tuple[str, str]:
     return path.removeprefix(_ROOT).replace("/", "."), " ".join(sanitize_text(value).split())
 
 
-_read_setting = remember(_parse_setting, most=1_024)
-
-
 def _parse_settings(lines: str) -> dict[str, str]:
-    return dict(map(_read_setting, lines.split("\n")))
-
-
-_read_settings = remember(_parse_settings, most=256)
+    return dict(map(_parse_setting, lines.split("\n")))
 
 
 def parse(readings: Sequence[Reading], seen: JoinedFacts) -> SysctlFacts:
     """Parse `in NAMESPACE` lines, each followed by `PATH:VALUE` lines. Raises ParseError."""
     require_evidence(seen, "netns")
     told = split_by_namespace(readings[-1].text, _EXPECTED)
-    found = {inode: _read_settings(lines) for inode, lines in told.items() if lines}
+    found = {inode: _parse_settings(lines) for inode, lines in told.items() if lines}
     found = {inode: values for inode, values in found.items() if "net.core.somaxconn" in values}
     if not found:
         raise ParseError("no kernel parameters")

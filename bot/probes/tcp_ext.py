@@ -16,7 +16,6 @@ from bot.probes._text import (
     keep_complete,
     measure_seconds,
     parse_number_row,
-    remember,
     require_evidence,
     require_keys,
     split_netns,
@@ -164,7 +163,7 @@ def _parse_rows(text: str, headers: dict[str, tuple[str, ...]]) -> dict[str, _Ro
     found: dict[str, tuple[list[tuple[str, ...]], list[str]]] = {}
     for pid, group, row in lines:
         if not pid:
-            headers[group] = _read_header(row, group)
+            headers[group] = _parse_header(row, group)
             continue
         names = headers.get(group, ())
         if group not in headers or row.count(" ") != len(names):
@@ -183,10 +182,6 @@ def _parse_rows(text: str, headers: dict[str, tuple[str, ...]]) -> dict[str, _Ro
 def _parse_header(row: str, group: str) -> tuple[str, ...]:
     prefix = group[:-1] if group[:-1] in _PREFIXED else ""
     return tuple(prefix + name for name in row.split())
-
-
-_read_header = remember(_parse_header, most=64)
-"""All hosts with the same kernel print the same."""
 
 
 def _name_counters(row: _Row) -> dict[str, int]:

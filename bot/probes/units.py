@@ -11,7 +11,7 @@ from pydantic import Field
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading
 from bot.probes._cgroup import parse_cgroup
-from bot.probes._text import LIST_PROCESSES, parse_number, remember
+from bot.probes._text import LIST_PROCESSES, parse_number
 from bot.probes._way_in import FIND_WAY_IN, FOLLOW_WAY_IN, WayIn, split_way_in
 
 
@@ -163,7 +163,7 @@ def _parse_services(text: str) -> UnitsFacts:
 
 
 def _parse_systemd(listed: str, cgroups: Sequence[str]) -> UnitsFacts:
-    units = [_read_unit(block) for block in listed.split("\n\n")]
+    units = [_parse_unit(block) for block in listed.split("\n\n")]
     groups: dict[str, str] = {}
     for line in cgroups:
         file, _, group = line.partition(":")
@@ -210,10 +210,6 @@ def _parse_unit(block: str) -> Unit | SocketUnit | None:
         kills_children=values.get("KillMode") not in ("process", "none"),
         starts_unchecked=values.get("Type") in ("simple", "exec", "idle"),
     )
-
-
-_read_unit = remember(_parse_unit, most=1_024)
-"""Of a service that does not run, all hosts say the same."""
 
 
 def _parse_pid_files(manager: str, listed: Sequence[str], processes: Sequence[str]) -> UnitsFacts:

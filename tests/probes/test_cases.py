@@ -12,7 +12,6 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.core.visit.plain_facts import to_plain_facts
 from bot.core.visit.probe import Facts, ParseError, Reading, Sampling
 from bot.core.visit.probe_rules import list_mute_fields, list_probe_faults
 from bot.probes import catalog
@@ -50,7 +49,6 @@ def test_a_probe_finds_what_the_host_printed(path: Path) -> None:
     seen = {name: PROBES[name].facts.model_validate(facts) for name, facts in case.get("seen", {}).items()}
     facts = probe.parse(readings(case), seen)
     found = facts.model_dump(mode="json")
-    assert to_plain_facts(facts) == found
     assert {key: at(found, key) for key in case.get("facts", {})} == case.get("facts", {})
     unseen = "; ".join(found.get("unseen", ()))
     assert re.search(case["unseen"], unseen) if "unseen" in case else not unseen

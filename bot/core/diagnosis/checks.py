@@ -18,7 +18,6 @@ from bot.core.playbook.names import HOST
 from bot.core.playbook.playbook import Confirmation, FindingCheck, MeasureRule, Playbook
 from bot.core.report.fingerprint import compute_fingerprint
 from bot.core.text import sanitize_text
-from bot.core.visit.plain_facts import to_plain_facts
 from bot.core.visit.probe import PartialFacts, Unknown
 from bot.core.visit.snapshot import ProbeOutcome, Snapshot
 
@@ -164,7 +163,7 @@ def collect_unseen(snapshot: Snapshot) -> Mapping[str, tuple[str, ...]]:
 def _dump_facts(probe: str, outcome: ProbeOutcome) -> tuple[Any, ...] | Unknown:
     if isinstance(outcome, Unknown):
         return Unknown(f"{probe}: {outcome.reason}", applies=outcome.applies)
-    return tuple(map(to_plain_facts, outcome)) or Unknown(f"{probe}: no sample was taken")
+    return tuple(facts.model_dump(mode="json") for facts in outcome) or Unknown(f"{probe}: no sample was taken")
 
 
 def evaluate_check(

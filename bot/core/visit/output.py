@@ -11,17 +11,16 @@ from functools import lru_cache
 from graphlib import TopologicalSorter
 from typing import Any
 
+from pydantic import ValidationError
+
 from bot.core.text import keep_one_line_per_break, sanitize_text
 from bot.core.visit.names import keep_names_whole
 from bot.core.visit.probe import (
-    AllKnown,
     Facts,
     JoinedFacts,
-    LookedFurther,
     NoEvidence,
     NotApplicable,
     ParseError,
-    PrintedText,
     Probe,
     Reading,
     Sampling,
@@ -37,8 +36,6 @@ _Section = tuple[float, float, bytes, bytes]
 _FINE = (b"0", b"0\n")
 """What the last mark says of a section that did not fail."""
 _SIGNALLED = 128  # a shell adds it to the signal that ended a command
-_SHORT = 300
-"""Characters of a probe's text for which the result is kept: that of a probe which found nothing is much shorter."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -201,11 +198,7 @@ def _parse_probe(
             return Unknown(_explain_failure(probe, reading))
         text = keep_names_whole(reading.text, plain=answer.plain)
         readings.append(reading if text is reading.text else replace(reading, text=text))
-    if Unknown in map(type, seen.values()):
-        return _explain_idleness(probe, readings[-1], seen) or _parse_readings(probe, readings, seen)
-    texts = tuple([reading.text for reading in readings])
-    outcome = _parse_texts(probe, texts) if sum(map(len, texts)) <= _SHORT else None
-    return _parse_readings(probe, readings, seen) if outcome is None else outcome
+    return _explain_idleness(probe, readings[-1], seen) or _parse_readings(probe, readings, seen)
 
 
 def _explain_idleness(probe: Probe[Any], reading: Reading, seen: Mapping[str, Facts | Unknown]) -> Unknown | None:
@@ -217,18 +210,6 @@ def _explain_idleness(probe: Probe[Any], reading: Reading, seen: Mapping[str, Fa
     return None
 
 
-@lru_cache(maxsize=2_000)
-def _parse_texts(probe: Probe[Any], texts: tuple[str, ...]) -> ProbeOutcome | None:
-    """The outcome of a probe if nothing else than the text decides it. Otherwise None.
-
-    Most probes of a healthy host find nothing, and say so in the same words as those of all other hosts.
-    """
-    try:
-        return _parse_readings(probe, [PrintedText(text) for text in texts], AllKnown())
-    except LookedFurther:
-        return None
-
-
 def _parse_readings(probe: Probe[Any], readings: Sequence[Reading], seen: JoinedFacts) -> ProbeOutcome:
     try:
         if probe.sampling is Sampling.MOMENTARY:
@@ -238,6 +219,10 @@ def _parse_readings(probe: Probe[Any], readings: Sequence[Reading], seen: Joined
         return Unknown(sanitize_text(str(error)), applies=not isinstance(error, NotApplicable))
     except ParseError as error:
         return Unknown(sanitize_text(f"cannot parse: {error}"))
+    except ValidationError as error:
+        first = error.errors()[0]
+        field = ".".join(map(str, (error.title, *first["loc"])))
+        return Unknown(sanitize_text(f"cannot parse: {field}: {first['msg']}"))
 
 
 def _explain_failure(probe: Probe[Any], reading: Reading) -> str:

@@ -1,10 +1,9 @@
 """Defines a probe: one question asked of a host, as a shell script and a parser for its output."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence, Set
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
-from functools import cache
-from typing import TYPE_CHECKING, Annotated, Any, Generic, NoReturn, Self, TypeVar
+from typing import Annotated, Generic, TypeVar
 
 from pydantic import BaseModel, ConfigDict
 
@@ -12,51 +11,10 @@ from pydantic import BaseModel, ConfigDict
 class Facts(BaseModel):
     """Typed facts that a probe found. The description of each field gives its meaning, unit and kernel source.
 
-    A visit makes a hundred of these objects, so those of netdiag keep what the parser passes, unchecked. mypy and the
-    tests of the probes check its types, and `model_validate` always does. Nobody changes a list or dictionary of facts,
-    because other facts may have the same one.
+    Values that fail validation in a parser make its probe unknown.
     """
 
     model_config = ConfigDict(frozen=True, defer_build=True, extra="forbid")
-
-    if not TYPE_CHECKING:
-
-        def __init__(self, /, **values: Any) -> None:
-            blank, required, names = _describe_fields(type(self))
-            made = blank | values
-            if len(made) > len(blank) or (len(values) < len(blank) and not required <= values.keys()):
-                super().__init__(**values)  # it says what is wrong
-                return
-            _set_attribute(self, "__dict__", made)
-            _set_attribute(self, "__pydantic_fields_set__", names)
-            _set_attribute(self, "__pydantic_extra__", None)
-            _set_attribute(self, "__pydantic_private__", None)
-
-        __init__.__pydantic_base_init__ = True  # so that `model_validate` does not call it
-
-    def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
-        """See `BaseModel.model_copy`. Parsers copy many facts, and this takes a fifth of the time."""
-        if deep or self.__pydantic_private__:
-            return super().model_copy(update=update, deep=deep)
-        copied, changed, given = object.__new__(type(self)), update or {}, self.__pydantic_fields_set__
-        _set_attribute(copied, "__dict__", {**self.__dict__, **changed})
-        _set_attribute(copied, "__pydantic_fields_set__", given if changed.keys() <= given else given | changed.keys())
-        _set_attribute(copied, "__pydantic_extra__", None)
-        _set_attribute(copied, "__pydantic_private__", None)
-        return copied
-
-
-_set_attribute = object.__setattr__
-
-
-@cache
-def _describe_fields(facts: type[Facts]) -> tuple[dict[str, Any], Set[str], set[str]]:
-    """The defaults in the order of the fields, the names that must be given, and all names. Nothing for the facts of
-    other packages: Pydantic checks and converts what their parsers pass.
-    """
-    fields = facts.model_fields if facts.__module__.partition(".")[0] == __name__.partition(".")[0] else {}
-    blank = {name: field.get_default(call_default_factory=True) for name, field in fields.items()}
-    return blank, {name for name, field in fields.items() if field.is_required()}, set(fields)
 
 
 class PartialFacts(Facts):
@@ -158,35 +116,6 @@ SAMPLES = 3
 
 JoinedFacts = Mapping[str, "Facts | Unknown"]
 """The facts of the probes named in `after`, for a parser that combines them (pid to container, inode to owner)."""
-
-
-class LookedFurther(BaseException):  # so that no parser catches it
-    """Raised where a parser looks at more than the text of its section, and must not."""
-
-
-class AllKnown(Mapping[str, "Facts | Unknown"]):
-    """The facts of other probes for a parser that must not look at them. It may only ask whether they are known."""
-
-    def __getitem__(self, probe: str) -> Facts | Unknown:
-        raise LookedFurther(probe)
-
-    def __iter__(self) -> Iterator[str]:
-        raise LookedFurther
-
-    def __len__(self) -> int:
-        raise LookedFurther
-
-
-class PrintedText(Reading):
-    """A reading for a parser that must look at its text only."""
-
-    __slots__ = ()
-
-    def __init__(self, text: str) -> None:
-        self.text = text
-
-    def __getattr__(self, name: str) -> NoReturn:
-        raise LookedFurther(name)  # all other fields are not set
 
 
 @dataclass(frozen=True, slots=True)

@@ -38,7 +38,6 @@ from bot.probes._text import (
     explain_barred,
     get_known_facts,
     parse_number,
-    remember,
     require_evidence,
     split_barred,
 )
@@ -114,7 +113,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> ListenFacts:
     """Return the listeners, each namespace as of its latest reading. Raises ParseError."""
     require_evidence(seen, "netns")
     last, configs = split_server_configs(readings[-1].text)
-    samples = [_read_sample(text) for text in (*(reading.text for reading in readings[:-1]), last)]
+    samples = [_parse_sample(text) for text in (*(reading.text for reading in readings[:-1]), last)]
     peaks: Counter[int] = Counter()
     for listener in (one for found, _ in samples for queues in found.values() for one in queues.listeners):
         peaks[listener.inode] = max(peaks[listener.inode], listener.recv_q)
@@ -174,11 +173,7 @@ def _parse_sample(text: str) -> tuple[Mapping[str, _Queues], Sequence[str]]:
 def _parse_queues(rows: Sequence[str], inode: str) -> _Queues:
     listed = join_wrapped_rows([row for row in rows if not row.startswith(_WAITS)])
     waits = dict(_parse_waits(row) for row in rows if row.startswith(_WAITS))
-    return _Queues([_read_listener(row, inode) for row in listed], waits)
-
-
-_read_sample = remember(_parse_sample, most=4, longest=100_000)
-"""Each sample is parsed together with those before it."""
+    return _Queues([parse_listener(row, inode) for row in listed], waits)
 
 
 def _crowded_ports(listeners: Sequence[Listener]) -> set[tuple[str, int]]:
@@ -251,10 +246,6 @@ def parse_listener(row: str, netns: str = "") -> Listener:
         pod="",
         unit="",
     )
-
-
-_read_listener = remember(parse_listener, most=1_024)
-"""Most listeners are the same in the first and the last sample."""
 
 
 def _describe_owner(space: Namespace | None, owner: ProcessSockets | None) -> dict[str, object]:

@@ -25,7 +25,6 @@ from bot.probes._text import (
     parse_number,
     parse_process_lines,
     parse_process_start,
-    remember,
     require_evidence,
 )
 from bot.probes.netns import Namespace, NetnsFacts
@@ -238,7 +237,7 @@ def _parse_process_files(
         if file == "stat":
             stats[pid] = parse_process_start(text)[1:]
         elif file == "limits":
-            limits[pid] = _read_open_file_limit(text)
+            limits[pid] = parse_open_file_limit(text)
         else:
             groups.setdefault(pid, []).append(text)
     return stats, limits, groups
@@ -250,9 +249,6 @@ def parse_open_file_limit(line: str) -> int:
     if len(words) < 2 or not line.startswith("Max open files"):  # noqa: PLR2004 - soft and hard
         raise ParseError(f"expected Max open files, got {line[:60]!r}")
     return 0 if words[0] == "unlimited" else parse_number(words[0])
-
-
-_read_open_file_limit = remember(parse_open_file_limit, most=256)
 
 
 def _describe_owner(netns: str, member: Membership, unit: str, namespaces: Mapping[str, Namespace]) -> dict[str, str]:

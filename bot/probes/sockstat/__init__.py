@@ -18,7 +18,6 @@ from bot.probes._text import (
     measure_seconds,
     parse_number,
     parse_process_line,
-    remember,
     require_evidence,
     require_keys,
     split_barred,
@@ -142,7 +141,7 @@ def _parse_counts(body: str, text: str) -> tuple[dict[str, CountsByProtocol], di
         pid, _, counted = parse_process_line(line)
         if pid not in pids:
             raise ParseError(f"unexpected process {pid}")
-        group, values = _read_row(counted)
+        group, values = parse_row(counted)
         rows.setdefault(pids[pid], {}).setdefault(group, {}).update(values)
     if not rows:
         raise ParseError("no socket counts")
@@ -163,9 +162,6 @@ def parse_row(line: str) -> tuple[str, dict[str, int]]:
     if not colon or not words or len(words) % 2:
         raise ParseError(f"expected NAME: and pairs, got {line[:60]!r}")
     return group, {name: parse_number(value) for name, value in zip(words[::2], words[1::2], strict=True)}
-
-
-_read_row = remember(parse_row, most=1_024)
 
 
 def _get_kernel_counts(rows: Mapping[str, CountsByProtocol]) -> CountsByProtocol:

@@ -1,53 +1,39 @@
-"""What is parsed once for all hosts that print the same, and what is not."""
+"""Facts are validated, and a value that fails validation makes only its own probe unknown."""
 
+import json
 from collections.abc import Sequence
 
+import pytest
+from pydantic import ValidationError
+
 from bot.core.visit.output import VisitOutput, parse_readings
-from bot.core.visit.probe import Facts, JoinedFacts, Probe, Reading, Unknown
+from bot.core.visit.probe import Facts, JoinedFacts, Probe, Reading, Sampling, Unknown
+from bot.probes.routes import Route
 
 
-class Told(Facts):
-    """What a probe was told."""
+class Ports(Facts):
+    """The ports that a host printed."""
 
-    words: list[str]
-
-
-def _ask(name: str, parse, *after: str) -> Probe[Told]:
-    return Probe(name, "What is it?", "", parse, Told, after=after)
+    ports: list[int]
 
 
-def _read_text(readings: Sequence[Reading], _seen: JoinedFacts) -> Told:
-    return Told(words=readings[-1].text.split())
+def _parse(readings: Sequence[Reading], _seen: JoinedFacts) -> Ports:
+    return Ports(ports=json.loads(readings[-1].text))
 
 
-def _read_time(readings: Sequence[Reading], _seen: JoinedFacts) -> Told:
-    return Told(words=[f"{readings[-1].uptime:.0f}" if readings[-1].text else ""])
+@pytest.mark.parametrize("sampling", [Sampling.ONCE, Sampling.MOMENTARY])
+def test_a_value_that_fails_validation_makes_only_its_probe_unknown(sampling: Sampling) -> None:
+    texts = {"good": "[80]", "bad": '[80, "<!channel>"]'}
+    probes = [Probe(name, "Which ports are open?", "", _parse, Ports, sampling=sampling) for name in texts]
+    readings = {name: dict.fromkeys((1, 2, 3), Reading(text)) for name, text in texts.items()}
+    found = parse_readings(VisitOutput(readings, ended=True), probes, root=True)
+    assert found["good"][-1] == Ports(ports=[80])
+    assert isinstance(found["bad"], Unknown)
+    assert found["bad"].applies
+    assert "Ports.ports.1" in found["bad"].reason
 
 
-def _read_others(readings: Sequence[Reading], seen: JoinedFacts) -> Told:
-    base = seen["base"]
-    return Told(words=[*readings[-1].text.split(), *(base.words if isinstance(base, Told) else ["?"])])
-
-
-PROBES = (
-    _ask("base", _read_text),
-    _ask("same", _read_text, "base"),
-    _ask("clock", _read_time),
-    _ask("joined", _read_others, "base"),
-)
-
-
-def _visit(base: str, uptime: float) -> dict[str, Told]:
-    texts = {"base": base, "same": "nothing", "clock": "now", "joined": "with"}
-    readings = {name: {1: Reading(text, uptime=uptime)} for name, text in texts.items()}
-    found = parse_readings(VisitOutput(readings, ended=True), PROBES, root=True)
-    return {name: outcome[-1] for name, outcome in found.items() if not isinstance(outcome, Unknown)}
-
-
-def test_only_what_the_text_decides_is_shared_by_hosts() -> None:
-    one, other = _visit("a", 10.0), _visit("b", 20.0)
-    assert one["same"] is other["same"]
-    assert [(host["clock"].words, host["joined"].words) for host in (one, other)] == [
-        (["10"], ["with", "a"]),
-        (["20"], ["with", "b"]),
-    ]
+def test_the_facts_of_a_shipped_probe_convert_and_check_their_values() -> None:
+    assert Route(interface="eth0", gateway="", metric="80", mtu=0).metric == 80
+    with pytest.raises(ValidationError):
+        Route(interface="eth0", gateway="", metric="nonsense", mtu=0)
