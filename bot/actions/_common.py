@@ -23,7 +23,7 @@ brackets."""
 
 READ_MAIN_PROCESS = (
     "for file in /run/$1.pid /run/$1d.pid /run/$1/*.pid /run/*/$1.pid /run/*/$1d.pid; do"
-    ' [ -f "$file" ] && read -r pid rest <"$file" && [ -r "/proc/$pid/stat" ] || continue;'
+    ' pid=; [ ! -f "$file" ] || read -r pid rest <"$file"; [ -n "$pid" ] && [ -r "/proc/$pid/stat" ] || continue;'
     " set -- $(awk '" + START_TIME + '\' "/proc/$pid/stat"); [ "$#" = 0 ] || { echo "$pid:$1"; exit; };'
     " done; exit 1"
 )

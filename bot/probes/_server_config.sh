@@ -5,10 +5,10 @@ option_values() { # pattern of the option names, command line
   printf '%s\n' "$2" | tr '=()' '   ' | awk -v names="^($1)\$" '{ for (i = 1; i < NF; i++) if ($i ~ names) print $(i + 1) }'
 }
 
-config_statements() { # files
+config_statements() { # files; find would take a pair of braces in the program for its placeholder
   find -L "$@" -maxdepth 0 -type f -size +0 -size -4096 -exec awk '
     /^[ \t]*;/ { next }
-    { sub(/#.*/, ""); gsub(/[\t\r"\047]/, " "); count = split($0, part, /[;{}]/) }
+    { sub(/#.*/, ""); gsub(/[\t\r"\047]/, " "); count = split($0, part, /[;}{]/) }
     {
       for (i = 1; i <= count; i++) {
         sub(/^ +/, "", part[i])

@@ -55,7 +55,7 @@ printf 'now '; date +%s
 read -r source </sys/devices/system/clocksource/clocksource0/current_clocksource && echo "clocksource $source"
 alive() { # of these pid files, one whose process lives
   for file in "$@"; do
-    [ -s "$file" ] && read -r pid rest <"$file" && [ -d "/proc/${pid:-none}" ] && return 0
+    [ -s "$file" ] && { read -r pid rest <"$file"; [ -d "/proc/${pid:-none}" ]; } && return 0
   done
   return 1
 }

@@ -78,7 +78,8 @@ else manager=none
 fi
 echo "services:$manager"
 [ $manager = systemd ] || for file in /run/*.pid /run/*/*.pid; do
-  [ -f "$file" ] && read -r pid rest <"$file" || continue
+  pid=; [ ! -f "$file" ] || read -r pid rest <"$file" # php-fpm writes no newline, which makes read fail
+  [ -n "$pid" ] || continue
   name=${file##*/}; name=${name%.pid}; up=${file%/*}
   for name in "$name" "${name%d}" "${up##*/}"; do
     if [ -n "$name" ] && [ -f "/etc/init.d/$name" ] && [ -x "/etc/init.d/$name" ]; then

@@ -1,0 +1,63 @@
+"""The backlog that a server asks for is read from its configuration, for the right socket."""
+
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from bot.probes._server import MAX_STATEMENTS, PRINT_SERVER_CONFIG, UNLIMITED, describe_server, split_server_configs
+
+NAMED = "import sys; open('/proc/self/comm', 'w').write(sys.argv[1]); print(flush=True); sys.stdin.read()"
+SHELLS = [shell for shell in (["dash"], ["bash"], ["busybox", "sh"]) if shutil.which(shell[0])]
+NGINX = {
+    "main.conf": "events {}\nhttp {\n  include sites/*;  # relative to this file\n}\n",
+    "sites/a": "server { listen 80; listen [::]:80 backlog=900; }\r\n# listen 80 backlog=1;\r\n",
+    "sites/b": "server {\n\tlisten 10.0.0.1:443 ssl\n\t\tbacklog=2000;\n\tlisten unix:/run/n.sock backlog=-1;\n}\n",
+}
+HAPROXY = {
+    "main.conf": "global\n maxconn 50\nfrontend a\n bind :80,:81\n maxconn 300\n"
+    "frontend b\n maxconn 9\n bind *:82\n backlog 700\nlisten c\n bind :83\n"
+}
+FPM = {
+    "main.conf": "[a]\nlisten = 127.0.0.1:9000\n;listen.backlog = 511\n[b]\nlisten = 9001\nlisten.backlog = 16 ; x\n"
+}
+TOO_MANY = {"main.conf": "listen 80;\n" * MAX_STATEMENTS + "listen 80 backlog=9000;\n"}
+
+
+@pytest.mark.parametrize(
+    ("process", "option", "files", "local", "backlog", "source"),
+    [
+        ("nginx", "-c", NGINX, "0.0.0.0:80", 511, "its default"),
+        ("nginx", "-c", NGINX, "[::]:80", 900, "sites/a:1"),
+        ("nginx", "-c", NGINX, "10.0.0.1:443", 2000, "sites/b:3"),
+        ("nginx", "-c", NGINX, "/run/n.sock", UNLIMITED, "sites/b:4"),
+        ("nginx", "-c", NGINX, "0.0.0.0:8080", None, ""),
+        ("nginx", "-c", {}, "0.0.0.0:80", None, ""),
+        ("nginx", "-c", TOO_MANY, "0.0.0.0:80", None, ""),
+        ("haproxy", "-f", HAPROXY, "0.0.0.0:81", 300, "main.conf:5"),
+        ("haproxy", "-f", HAPROXY, "0.0.0.0:82", 700, "main.conf:9"),
+        ("haproxy", "-f", HAPROXY, "0.0.0.0:83", None, ""),
+        ("php-fpm8.2", "process", FPM, "127.0.0.1:9000", None, ""),
+        ("php-fpm8.2", "process", FPM, "*:9001", 16, "main.conf:6"),
+        ("gunicorn", "--config", {"main.conf": "backlog = 64\n"}, "0.0.0.0:80", 64, "main.conf:1"),
+        ("gunicorn", "--config", {"main.conf": "workers = 2\n"}, "0.0.0.0:80", 2048, "its default"),
+        ("python3", "--backlog=77", {}, "0.0.0.0:80", 77, "its command line"),
+        ("python3", "-c", NGINX, "0.0.0.0:80", None, ""),
+    ],
+)
+def test_the_backlog_of_a_socket(tmp_path: Path, process, option, files, local, backlog, source) -> None:  # noqa: PLR0917
+    for name, text in files.items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text(text)
+    (tmp_path / "named.py").write_text(NAMED)
+    argv = [sys.executable, "-IS", "named.py", process, option, str(tmp_path / "main.conf")]
+    with subprocess.Popen(argv, cwd=tmp_path, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:
+        server.stdout.readline()
+        for shell in SHELLS:
+            script = f"{PRINT_SERVER_CONFIG}\nprint_server_config {server.pid}"
+            printed = subprocess.run([*shell, "-c", script], capture_output=True, text=True, check=True).stdout
+            rest, configs = split_server_configs(printed)
+            found = describe_server({"pid": server.pid, "process": process}, local, None, configs, {})["server"]
+            assert (rest.strip(), found.backlog, found.source.removeprefix(f"{tmp_path}/")) == ("", backlog, source)
