@@ -63,7 +63,7 @@ class Demo:
 
     def in_shop(self, command: str) -> str:
         """What a command prints in the network namespace of node-3's container."""
-        return self.ssh("node-3", f"sudo -n sh -c 'nsenter -t $(cat /run/shop.pid) -n {command}'")
+        return self.ssh("node-3", f"sudo -n sh -c 'nsenter -t $(cat /run/nginx.pid) -n {command}'")
 
     def somaxconn(self) -> int:
         """The container's cap on accept queues, from its kernel."""

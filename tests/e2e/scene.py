@@ -26,8 +26,9 @@ ALICE = Actor("terminal", "root", "root")
 SOMAXCONN = ["cat", "/proc/sys/net/core/somaxconn"]
 
 RESTORE = """
-inside() { nsenter -t "$(cat /run/shop.pid)" -n "$@"; }
-[ "$(inside cat /proc/sys/net/core/somaxconn)" = 128 ] || service shop restart
+inside() { nsenter -t "$(cat /run/nginx.pid)" -n "$@"; }
+inside sysctl -qw net.core.somaxconn=128
+inside ss -Hltn "sport = :80" | grep -q " 128 " || service nginx restart
 until inside ss -Hltn "sport = :80" | grep -q " 129 "; do sleep 0.1; done
 rm -rf /var/lib/netdiag
 """
@@ -65,13 +66,13 @@ class Scene:
 
     async def truth(self) -> int:
         """The container's somaxconn, from its kernel."""
-        return int((await self.fleet.exec_in_container("node-3", "shop", SOMAXCONN)).stdout)
+        return int((await self.fleet.exec_in_container("node-3", "nginx", SOMAXCONN)).stdout)
 
     async def become(self, value: int) -> None:
         """Wait until the container's somaxconn has this value, and hear of it within milliseconds."""
         wait = f"import time\nwhile int(open('{SOMAXCONN[1]}').read()) != {value}: time.sleep(0.002)"
         done = await self.fleet.exec_in_container(
-            "node-3", "shop", [find_python(), "-I", "-S", "-c", wait], within=60.0
+            "node-3", "nginx", [find_python(), "-I", "-S", "-c", wait], within=60.0
         )
         assert done.returncode == 0, done.stderr
 

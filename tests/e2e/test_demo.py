@@ -6,13 +6,16 @@ import re
 import signal
 import subprocess
 import sys
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from urllib.request import HTTPCookieProcessor, build_opener
 
 import pytest
+import yaml
 
+from bot.adapters.files.first_files import FirstPerson, write_policy
 from bot.demo import fleet_unavailable_reason
-from tests.e2e.conftest import start_demo, stop_demo
+from tests.e2e.conftest import Demo, start_demo, stop_demo
 
 WITHOUT_ADMIN = """
 import ctypes
@@ -22,6 +25,20 @@ assert ctypes.CDLL(None).prctl(PR_CAPBSET_DROP, CAP_SYS_ADMIN, 0, 0, 0) == 0
 main()
 """
 """netdiag, whose programs may mount nothing and make no namespaces."""
+
+
+def check_policy_and_sweep(demo: Demo) -> None:
+    """The policy is the one that `netdiag init` writes, and the sweep is due when the demo says: within minutes."""
+    policy = yaml.safe_load(Path(demo.story["inventory"], "policy.yaml").read_text())
+    team = [
+        FirstPerson(name, (given["slack"],) if "slack" in given else (), given.get("terminal", ""))
+        for name, given in policy["people"].items()
+    ]
+    assert policy == yaml.safe_load(write_policy(team))
+    announced = datetime.fromisoformat(demo.story["first_sweep"])
+    assert announced - datetime.now(UTC) <= timedelta(minutes=3)
+    [sweep] = json.loads(demo.netdiag("sweep", "--format", "json").stdout)["sweeps"]
+    assert datetime.fromisoformat(sweep["next"]) == announced
 
 
 def test_a_demo_comes_up_after_one_that_was_killed(tmp_path: Path) -> None:
@@ -34,6 +51,7 @@ def test_a_demo_comes_up_after_one_that_was_killed(tmp_path: Path) -> None:
     second, again = start_demo(tmp_path)
     try:
         assert again.somaxconn() == 128
+        check_policy_and_sweep(again)
         said = (tmp_path / "demo.log").read_text()
         assert "node-3 is broken: try /netdiag node-3" in said
         (shown,) = re.findall(r"^  (.* run) node-3$", said, re.MULTILINE)  # as printed, from any folder
@@ -46,6 +64,7 @@ def test_a_demo_comes_up_after_one_that_was_killed(tmp_path: Path) -> None:
 def test_without_the_right_to_make_hosts_recorded_ones_answer_and_are_named_so(tmp_path: Path) -> None:
     process, demo = start_demo(tmp_path, netdiag=(sys.executable, "-c", WITHOUT_ADMIN))
     try:
+        check_policy_and_sweep(demo)
         assert "namespaces" in (demo.story["replayed"] or "")
         assert "ecorded" in (tmp_path / "demo.log").read_text()
         found = demo.netdiag("run", "all", "--format", "json")

@@ -12,7 +12,7 @@ pytestmark = pytest.mark.asyncio(loop_scope="module")
 
 async def test_a_change_made_by_hand_meanwhile_makes_the_approval_stale_and_nothing_is_written(scene: Scene) -> None:
     proposal = await scene.proposal()
-    await scene.fleet.exec_in_container("node-3", "shop", ["sysctl", "-w", "net.core.somaxconn=256"])
+    await scene.fleet.exec_in_container("node-3", "nginx", ["sysctl", "-w", "net.core.somaxconn=256"])
     assert isinstance(await scene.approve(proposal.change, "daemon"), Transitioned)
     record = await scene.app.remedy.finish(proposal.change)
     assert record.state is ChangeState.STALE, record.reason

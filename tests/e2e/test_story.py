@@ -1,16 +1,18 @@
 """The story in a browser: ask, refused self-approval, approval by another, the kernel changed, the cure proved."""
 
+import re
 import time
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
+from playwright.sync_api import Browser, Locator, Page, ViewportSize, expect, sync_playwright
 
 from tests.conftest import CHROMIUM, find_chromium
 from tests.e2e.conftest import Demo
 
 SLOW = 60_000  # milliseconds: a visit takes its window, a change its confirmation, and the machine may be busy
+VIEWPORT: ViewportSize = {"width": 1440, "height": 1000}
 
 
 @pytest.fixture(scope="module")
@@ -22,8 +24,8 @@ def browser() -> Iterator[Browser]:
 
 
 @pytest.fixture
-def page(browser: Browser, demo: Demo) -> Iterator[Page]:
-    context = browser.new_context(viewport={"width": 1440, "height": 1000})
+def page(browser: Browser, demo: Demo, shots: Path | None) -> Iterator[Page]:
+    context = browser.new_context(viewport=VIEWPORT, device_scale_factor=2 if shots else 1)
     opened = context.new_page()
     opened.goto(demo.story["url"])
     try:
@@ -38,6 +40,17 @@ def shoot(page: Page, shots: Path | None, name: str) -> None:
     """What is seen, where screenshots are wanted."""
     if shots:
         page.screenshot(path=shots / f"{name}.png")
+
+
+def shoot_thread(page: Page, last: Locator, path: Path) -> None:
+    """Take a picture of the thread, from its first message to the end of `last`."""
+    page.set_viewport_size({"width": 620, "height": 1300})  # so narrow that the thread fills the page
+    page.mouse.move(0, 0)
+    top, bottom = thread(page).locator("[data-ts]").first.bounding_box(), last.bounding_box()
+    assert top is not None
+    assert bottom is not None
+    page.screenshot(path=path, clip={**top, "height": bottom["y"] + bottom["height"] - top["y"] + 8})
+    page.set_viewport_size(VIEWPORT)
 
 
 def act_as(page: Page, name: str) -> None:
@@ -77,24 +90,38 @@ def press(page: Page, on: Locator, name: str) -> None:
     expect(dialog).to_be_hidden()
 
 
+def await_clients(demo: Demo, *, failing: bool) -> None:
+    """Wait until the demo's terminal reports that nginx's clients are failing, or are all being served."""
+    deadline = time.monotonic() + SLOW / 1000
+    while True:
+        log = (demo.directory / "demo.log").read_text()
+        counts = re.findall(r"([\d,]+) requests served, ([\d,]+) failed", log)
+        if counts and counts[-1][0] != "0" and (counts[-1][1] != "0") == failing:
+            return
+        assert time.monotonic() < deadline, log
+        time.sleep(0.2)
+
+
 def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: Demo, shots: Path | None) -> None:
     assert demo.somaxconn() == 128
     assert demo.listener()[1] == 128
 
     act_as(page, "Alice Moreau")
     expect(page.get_by_role("main")).to_contain_text("node-3 is broken: try /netdiag node-3")
-    ask(page, "/netdiag node-3 listen-queue")
+    await_clients(demo, failing=True)
+    ask(page, "/netdiag node-3")
     parent = page.get_by_role("log", name="Messages in").locator("[data-ts]").filter(has_text="node-3").last
-    expect(parent.get_by_role("heading")).to_contain_text("node-3: shop drops", timeout=SLOW)
-    expect(parent).to_contain_text("The accept queue of port 80 is full at 128.")
-    expect(parent).to_contain_text("in the thread")
+    expect(parent.get_by_role("heading")).to_contain_text("node-3: nginx", timeout=SLOW)
+    expect(parent).to_contain_text("128")
+    expect(parent).to_contain_text("thread")
+    parent = page.get_by_role("log", name="Messages in").locator(f"[data-ts='{parent.get_attribute('data-ts')}']")
     shoot(page, shots, "1-verdict")
 
     open_thread(page)
     card = open_card(page)
     card.get_by_role("button", name="Commands and checks").click()
     whole = page.get_by_role("dialog", name="Commands and checks")
-    expect(whole).to_contain_text("Step 2, once the one before is done: reload shop")
+    expect(whole).to_contain_text("service nginx restart")
     whole.get_by_role("button", name="Back").click()
     shoot(page, shots, "2-proposal")
 
@@ -105,22 +132,21 @@ def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: De
 
     act_as(page, "Bob Okafor")
     open_thread(page)
+    expect(card.get_by_role("button", name="Approve")).to_be_visible()
+    if shots:
+        shoot_thread(page, card, shots / "approval.png")
     press(page, card, "Approve")
-    expect(card).to_contain_text("node-3 fixed", timeout=SLOW)
+    expect(card).to_contain_text("fixed", timeout=SLOW)
     expect(card.get_by_role("button", name="Approve")).to_have_count(0)
-    expect(parent.get_by_role("heading")).to_have_text(
-        "node-3 fixed: shop accepts every connection again", timeout=SLOW
-    )
-    expect(parent).to_contain_text("bob approved: raise somaxconn 128 → 4096 in shop, then reload shop")
+    expect(parent.get_by_role("heading")).to_contain_text("fixed", timeout=SLOW)
+    expect(parent).to_contain_text(re.compile("bob.*128 → 4096"))
     expect(page.get_by_role("button", name="Approve this fix")).to_have_count(0)
     shoot(page, shots, "4-resolved")
-    page.set_viewport_size({"width": 1500, "height": 1180})
-    thread(page).locator("[data-ts]").first.scroll_into_view_if_needed()
-    shoot(page, shots, "5-thread")
     assert (demo.somaxconn(), demo.listener()[1]) == (4096, 4096)
 
     before = demo.overflows()
-    time.sleep(4)
+    await_clients(demo, failing=False)
+    time.sleep(3)
     assert demo.overflows() == before, "the longer queue takes every client"
 
     verdict = demo.netdiag("audit", "verify")

@@ -95,7 +95,7 @@ async def desk(shared: Path) -> AsyncIterator[Desk]:
 
 
 async def container(fleet: Fleet, *command: str) -> str:
-    return (await fleet.exec_in_container("node-3", "shop", list(command))).stdout
+    return (await fleet.exec_in_container("node-3", "nginx", list(command))).stdout
 
 
 async def test_the_whole_story_at_the_terminal(desk: Desk) -> None:
@@ -114,7 +114,7 @@ async def test_the_whole_story_at_the_terminal(desk: Desk) -> None:
 
     cured = await desk.json("approve", proposal["change"], user="daemon")
     assert (cured["state"], cured["effect"]) == ("done", "resolved")
-    assert [step["action"] for step in cured["later"]] == ["service.reload"]
+    assert [step["action"] for step in cured["later"]] == ["service.restart"]
     assert await container(desk.fleet, "cat", "/proc/sys/net/core/somaxconn") == "4096\n"
     assert (await container(desk.fleet, "ss", "-Hltn", "sport = :80")).split()[2] == "4096"
 

@@ -22,7 +22,7 @@ of_namespace() {
     awk '$1 == "table" && $2 == "->" { NF -= 2 } { print }'
 }
 of_namespace ""
-for pid in $(cat /run/shop.pid 2>/dev/null); do of_namespace "nsenter -t $pid -n"; done
+for pid in $(cat /run/nginx.pid 2>/dev/null); do of_namespace "nsenter -t $pid -n"; done
 awk '{ print "module", $1 }' /proc/modules 2>/dev/null
 sed 's/^/mount /' /proc/mounts
 # deeper down are the libraries of tool chains: hundreds of thousands of files; dpkg has thousands that only it changes
@@ -40,7 +40,9 @@ echo whole
 # A new address of IPv6 becomes valid a second or two after its link came up, and gets its routes then.
 SETTLE = r"""
 . /etc/netdiag-demo/load.sh
-tentative() { for pid in 1 $(cat /run/shop.pid 2>/dev/null); do nsenter -t $pid -n ip -6 address show tentative; done; }
+tentative() {
+  for pid in 1 $(cat /run/nginx.pid 2>/dev/null); do nsenter -t $pid -n ip -6 address show tentative; done
+}
 becomes '[ -z "$(tentative)" ]'
 """
 

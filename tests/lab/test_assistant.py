@@ -148,7 +148,7 @@ async def find_and_fix(call: Call, slack: LocalSlack) -> None:
     assert full["id"] in {fault["id"] for fault in (await call("findings"))["faults"]}
     assert (await call("history", {"host": "node-3", "measure": "accept-queue"}))["measures"]
     wanted = {"host": "node-3", "action": fix["action"], "with": fix["from_host"]["with"]}
-    asked = await call("propose", {**wanted, "reason": "shop drops clients"})
+    asked = await call("propose", {**wanted, "reason": "nginx is dropping clients"})
     assert (asked["state"], asked["requester"], asked["by_assistant"]) == ("pending", "alice", True)
 
     card = await card_of(slack, "raise somaxconn 128 → 4096 in shop?")
@@ -160,6 +160,6 @@ async def find_and_fix(call: Call, slack: LocalSlack) -> None:
     await card_of(slack, "step 1 of 2 done")
     then = await card_of(slack, "Step 2 of 2", card.ts)
     await slack.click("bob", "netops", then.ts, "change.approve")
-    await card_of(slack, "shop accepts every connection again", card.ts)
+    await card_of(slack, "no longer dropping", card.ts)
     (told,) = (await call("changes", {"change": asked["change"]}))["changes"]
     assert (told["state"], told["approved_by"]) == (ChangeState.DONE, ["bob"])

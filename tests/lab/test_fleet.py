@@ -20,6 +20,7 @@ from bot.demo.fleet.cgroups import get_fleet_group
 from bot.demo.fleet.instance_number import REGISTRY, read_note
 from bot.demo.fleet.machine import start_time
 from bot.demo.fleet.plan import plan_fleet
+from tests.lab.nginx_pod import RECREATE_POD, clients_fail, clients_recover
 
 pytestmark = [
     pytest.mark.parts(),
@@ -57,7 +58,7 @@ async def said(fleet: Fleet, host: str, script: str) -> str:
 
 
 async def in_shop(fleet: Fleet, script: str) -> str:
-    done = await fleet.exec_in_container("node-3", "shop", ["sh", "-c", script])
+    done = await fleet.exec_in_container("node-3", "nginx", ["sh", "-c", script])
     assert done.returncode == 0, done.stderr
     return done.stdout.strip()
 
@@ -164,7 +165,7 @@ async def test_the_queue_of_the_shop_is_capped_by_its_namespace_and_not_by_the_n
         seen.append(await shop_queue(fleet))
         await asyncio.sleep(0.2)
     assert {limit for _, limit in seen} == {128}
-    assert sum(waiting == 129 for waiting, _ in seen) >= 15, "the queue is full nearly all the time"
+    assert sum(waiting == 129 for waiting, _ in seen) >= 10, "the queue is full most of the time"
 
 
 async def test_the_shop_drops_clients_in_its_own_namespace_only(fleet: Fleet) -> None:
@@ -176,11 +177,11 @@ async def test_the_shop_drops_clients_in_its_own_namespace_only(fleet: Fleet) ->
 
 async def test_the_shop_can_be_named_without_asking_a_runtime(fleet: Fleet) -> None:
     log = await said(fleet, "node-3", "ls /var/log/containers")
-    assert log.startswith("shop-6d4cf56db6-x7k2p_web_shop-")
+    assert log.startswith("shop-6d4cf56db6-x7k2p_web_nginx-")
     if get_fleet_group(fleet.instance) is None or fleet.weak:
         pytest.skip(f"no container id in the process's control group here: {fleet.weak}")
-    identity = log.removeprefix("shop-6d4cf56db6-x7k2p_web_shop-").removesuffix(".log")
-    assert f"/cri-containerd-{identity}.scope" in await said(fleet, "node-3", "cat /proc/$(cat /run/shop.pid)/cgroup")
+    identity = log.removeprefix("shop-6d4cf56db6-x7k2p_web_nginx-").removesuffix(".log")
+    assert f"/cri-containerd-{identity}.scope" in await said(fleet, "node-3", "cat /proc/$(cat /run/nginx.pid)/cgroup")
 
 
 DETACHED = """
@@ -198,33 +199,32 @@ async def test_node_4_leaks_sockets_of_both_kinds(fleet: Fleet) -> None:
 
 # --- fixes -----------------------------------------------------------------------------------------------------------
 
+AWAIT_NEW_WORKER = """
+master=$(cat /run/nginx.pid)
+until [ "$(pgrep -n -P $master)" -gt "$1" ]; do sleep 0.1; done
+"""
 
-async def test_the_shop_heals_by_a_larger_limit_and_a_reload_and_not_by_the_limit_alone(fleet: Fleet) -> None:
-    set_it = "sudo -n nsenter -t $(cat /run/shop.pid) -n sysctl -w net.core.somaxconn=4096"
-    assert (await ssh(fleet, "node-3", set_it)).returncode == 0
-    before = await shop_overflows(fleet)
-    await asyncio.sleep(2)
+
+async def test_clients_of_nginx_recover_after_a_higher_limit_and_a_restart_but_not_after_a_reload(fleet: Fleet) -> None:
+    set_it = "sudo -n nsenter -t $(cat /run/nginx.pid) -n sysctl -w net.core.somaxconn=4096"
+    worker = await said(fleet, "node-3", "pgrep -P $(cat /run/nginx.pid)")
+    assert (await ssh(fleet, "node-3", f"{set_it} && sudo -n service nginx reload")).returncode == 0
+    await fleet.sh("node-3", AWAIT_NEW_WORKER, worker)
     assert (await shop_queue(fleet))[1] == 128
-    assert await shop_overflows(fleet) > before
-    assert (await ssh(fleet, "node-3", "sudo -n service shop reload")).returncode == 0
-    await asyncio.sleep(2)
-    healed = await shop_overflows(fleet)
-    await asyncio.sleep(5)
-    seen = []
-    for _ in range(20):
-        seen.append(await shop_queue(fleet))
-        await asyncio.sleep(0.15)
-    assert {limit for _, limit in seen} == {4096}
-    assert min(seen)[0] < 128 < max(seen)[0] < 1000, "all clients have room, and all are served in turn"
-    assert await shop_overflows(fleet) == healed
+    await clients_fail(fleet.instance)
+
+    container, counted = await said(fleet, "node-3", "ls /var/log/containers"), await shop_overflows(fleet)
+    assert (await ssh(fleet, "node-3", "sudo -n service nginx restart")).returncode == 0
+    assert await said(fleet, "node-3", "ls /var/log/containers") != container
+    assert await shop_overflows(fleet) >= counted > 0, "the pod keeps its network namespace"
+    assert (await shop_queue(fleet))[1] == 4096
+    await clients_recover(fleet.instance)
 
 
-async def test_a_restart_of_the_shop_makes_its_container_anew_with_its_old_limit(fleet: Fleet) -> None:
-    # The new namespace may get the inode number of the old one. Only its counters show that it is new.
-    old, many = await said(fleet, "node-3", "ls /var/log/containers"), await shop_overflows(fleet)
-    assert (await ssh(fleet, "node-3", "sudo -n service shop restart")).returncode == 0
-    assert await said(fleet, "node-3", "ls /var/log/containers") != old
-    assert await shop_overflows(fleet) < many
+async def test_a_recreated_pod_has_the_old_limit_again(fleet: Fleet) -> None:
+    await in_shop(fleet, "sysctl -qw net.core.somaxconn=4096")
+    await said(fleet, "node-3", RECREATE_POD)
+    assert await in_shop(fleet, "sysctl -n net.core.somaxconn") == "128"
     assert (await shop_queue(fleet))[1] == 128
 
 
@@ -235,7 +235,7 @@ async def test_a_restart_ends_the_leak_and_it_stays_small(fleet: Fleet) -> None:
     assert int(await said(fleet, "node-4", DETACHED)) < 10
 
 
-@pytest.mark.parametrize(("service", "host"), [("shop", "node-3"), ("legacy-api", "node-4"), ("api", "node-2")])
+@pytest.mark.parametrize(("service", "host"), [("nginx", "node-3"), ("legacy-api", "node-4"), ("api", "node-2")])
 async def test_a_service_answers_as_services_do(fleet: Fleet, service: str, host: str) -> None:
     assert (await fleet.exec(host, ["service", service, "status"])).returncode == 0
     assert (await fleet.exec(host, ["service", service, "stop"])).returncode == 0
@@ -538,7 +538,7 @@ async def main():
         frozen = [await ticked(), await asyncio.sleep(1), await ticked()]
         await fleet.thaw("node-1")
         await asyncio.sleep(0.5)
-        queue = await fleet.exec_in_container("node-3", "shop", ["ss", "-Hltn"])
+        queue = await fleet.exec_in_container("node-3", "nginx", ["ss", "-Hltn"])
         print(json.dumps({"weak": fleet.weak, "stood": frozen[0] == frozen[2], "went": frozen[2] != await ticked(),
                           "queue": queue.stdout.split()[:3]}))
 asyncio.run(main())

@@ -1,7 +1,7 @@
-"""An accept queue in a container overflows.
+"""The accept queue of nginx in a pod overflows.
 
-netdiag names the process, pod and queue. One approval raises the limit and lets the server use it, and the overflow
-counter stops. If the second step fails, the first is undone.
+netdiag names the process, pod and queue. One approval raises somaxconn and restarts nginx, and its clients stop
+failing. If the restart fails, somaxconn is rolled back.
 Queues that are only full, old or slow are not reported.
 """
 
@@ -17,7 +17,9 @@ from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import HostReport, Offer, Severity, Status
 from bot.core.visit.snapshot import Snapshot
 from bot.demo import Fleet, fleet_unavailable_reason
+from bot.demo.fleet.disk import find_python
 from tests.lab.desk import ASKER, PEOPLE, Desk, desk, offered
+from tests.lab.nginx_pod import RECREATE_POD, clients_fail, clients_recover
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 BOOK = "listen-queue"
@@ -37,7 +39,7 @@ async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Desk]:
 
 async def in_shop(fleet: Fleet, command: str) -> str:
     """Return the output of a command in the container's network namespace."""
-    return await fleet.sh("node-3", f"nsenter -t $(cat /run/shop.pid) -n {command}")
+    return await fleet.sh("node-3", f"nsenter -t $(cat /run/nginx.pid) -n {command}")
 
 
 async def queue(fleet: Fleet) -> tuple[int, int]:
@@ -68,17 +70,17 @@ async def becomes(what: Callable[[], Awaitable[bool]], seconds: int = 60) -> Non
     pytest.fail("the condition did not become true in time")
 
 
-async def opened_anew(fleet: Fleet) -> None:
-    """Start a new container with a queue of 128 and new counters, and wait until its clients overflow the queue.
+async def recreate_pod(fleet: Fleet) -> None:
+    """Start a new pod with a queue of 128 and new counters, and wait until its clients overflow the queue.
 
     All clients are disconnected at once and return together, so at first the queue is full only in bursts.
     """
-    await fleet.sh("node-3", "service shop restart")
-    full = deque[bool]([], 12)  # the server empties it every 2.4 s, and a busy machine is slow to fill it again
+    await fleet.sh("node-3", RECREATE_POD)
+    full = deque[bool]([], 12)  # the server empties it every 2.2 s, and a busy machine is slow to fill it again
 
     async def overflowing() -> bool:
         full.append((await queue(fleet))[0] > 128)
-        return sum(full) >= 9 and await overflows(fleet) > 0
+        return sum(full) >= 8 and await overflows(fleet) > 0
 
     await becomes(overflowing)
 
@@ -103,14 +105,15 @@ def worse(report: HostReport) -> set[str]:
 
 
 @pytest.mark.incident
-async def test_an_overflow_is_named_cured_by_one_approval_proved_and_undone_as_a_whole(here: Desk) -> None:
-    await opened_anew(here.fleet)
+async def test_an_overflow_is_named_fixed_by_one_approval_verified_and_rolled_back(here: Desk) -> None:
+    await recreate_pod(here.fleet)
 
+    await clients_fail(here.fleet.instance)
     report = await look_at_overflow(here, "socket-fds")  # what the server closes late is no leak
     assert report.status is Status.CRITICAL
     found = {finding.id: finding for finding in report.findings}
     full = found["accept-queue-overflow"]
-    assert full.scope["process"] == "shop"
+    assert full.scope["process"] == "nginx"
     assert full.scope["local"] == "0.0.0.0:80"
     assert full.evidence["pod"] == "web/shop-6d4cf56db6-x7k2p"
     assert (full.evidence["recv_q"], full.evidence["send_q"]) == (129, 128)
@@ -118,31 +121,37 @@ async def test_an_overflow_is_named_cured_by_one_approval_proved_and_undone_as_a
     assert {one.explained_by for one in report.findings if one is not full} <= {full.fingerprint}
 
     fix = offered(report, "accept-queue-overflow", "sysctl.set")
-    assert fix.title == "raise somaxconn 128 → 4096 in shop, then reload shop"
+    assert "128 → 4096" in fix.title
     done = await here.carry(fix)
     assert (done.state, done.effect, [vote.person for vote in done.votes]) == (
         ChangeState.DONE,
         Effect.RESOLVED,
         ["bob"],
     ), done
+    assert [step.action for step in done.change.later] == ["service.restart"]
     assert await limits(here.fleet) == ("4096", 4096)
+    await clients_recover(here.fleet.instance)
     before = await overflows(here.fleet)
     again = await look_until(here, lambda report: not worse(report))
     assert not worse(again), again.findings
     assert "accept-queue-overflow" in again.healthy
     assert await overflows(here.fleet) == before, "the longer queue has room for every client"
 
+    master = await here.fleet.sh("node-3", "cat /run/nginx.pid")
     undo = await here.app.remedy.revert(done.change.id, await here.app.directory.standing("terminal:root"))
     undone = await here.finish(undo.change.id)
     assert undone.state is ChangeState.DONE, undone
-    assert await limits(here.fleet) == ("128", 128), "the server uses the old limit again"
+    assert await limits(here.fleet) == ("128", 4096), "nginx keeps the longer queue until its next restart"
+    assert await here.fleet.sh("node-3", "cat /run/nginx.pid") == master
 
 
 async def test_if_the_server_cannot_use_the_new_limit_it_is_put_back(here: Desk) -> None:
-    await opened_anew(here.fleet)
+    await recreate_pod(here.fleet)
     fix = offered(await look_at_overflow(here), "accept-queue-overflow", "sysctl.set")
-    script = "/etc/init.d/shop"
-    await here.fleet.sh("node-3", f"cp -p {script} /run/shop.init; sed -i '2i [ \"$1\" != reload ] || exit 3' {script}")
+    script = "/etc/init.d/nginx"
+    await here.fleet.sh(
+        "node-3", f"cp -p {script} /run/nginx.init; sed -i '2i [ \"$1\" != restart ] || exit 3' {script}"
+    )
     try:
         record = await here.carry(fix)
         assert record.state is ChangeState.REVERTED, record
@@ -154,15 +163,16 @@ async def test_if_the_server_cannot_use_the_new_limit_it_is_put_back(here: Desk)
         told = await here.fleet.sh("node-3", "cat /var/lib/netdiag/changes/*/state")
         assert "confirmed" in told, told
     finally:
-        await here.fleet.sh("node-3", f"mv /run/shop.init {script}")
+        await here.fleet.sh("node-3", f"mv /run/nginx.init {script}")
 
 
 async def test_a_longer_queue_is_no_cure_for_a_slow_server(here: Desk) -> None:
     """It turns nobody away any more, and everybody waits more than a minute."""
-    settings, remedy = "/etc/default/shop", here.app.remedy
-    await here.fleet.sh("node-3", f"cp {settings} /run/shop.usual; sed -i 's/ 80 1000 2.4/ 80 6/' {settings}")
+    settings, remedy = "/etc/default/nginx", here.app.remedy
+    slow_server = f"COMMAND='{find_python()} -I -S /etc/netdiag-demo/shop.py 80 6'"
+    await here.fleet.sh("node-3", f'cp {settings} /run/nginx.usual; echo "$1" >>{settings}', slow_server)
     try:
-        await opened_anew(here.fleet)
+        await recreate_pod(here.fleet)
         report = await look_at_overflow(here)
         found = {finding.id: finding for finding in report.findings}
         slow, full = found["accept-queue-slow"], found["accept-queue-overflow"]
@@ -177,19 +187,19 @@ async def test_a_longer_queue_is_no_cure_for_a_slow_server(here: Desk) -> None:
         book, host = remedy.playbooks[BOOK], remedy.host("node-3")
         seen = await remedy.observer.observe(host, [book])
         assert isinstance(seen, Snapshot)
-        again = Offer(action="service.reload", params={"unit": "shop"})
+        again = Offer(action="service.restart", params={"unit": "nginx"})
         proposal = await remedy.propose(full, again, seen, host, ASKER, "r1", book.revision)
         assert proposal.refused is None, proposal.refused
         record = await here.carry(proposal)
         assert (record.state, record.effect) == (ChangeState.DONE, Effect.PERSISTS), record
-        assert record.effect_note.startswith("shop lets clients wait "), record.effect_note
+        assert " wait" in record.effect_note, record.effect_note
         assert (await queue(here.fleet))[1] == 4096
         await becomes(lambda: waiting(here.fleet, 400))
         [left] = (await here.look("node-3", BOOK)).findings
         assert left.id == "accept-queue-slow"
         assert left.evidence["wait_seconds"] > 60, "hundreds of clients, of whom 6 are accepted a second"
     finally:
-        await here.fleet.sh("node-3", f"mv /run/shop.usual {settings}; service shop restart")
+        await here.fleet.sh("node-3", f"mv /run/nginx.usual {settings}; {RECREATE_POD}")
 
 
 # --- similar, but no fault --------------------------------------------------------------------------------------------

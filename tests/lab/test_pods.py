@@ -57,10 +57,10 @@ async def test_the_pod_that_drops_its_clients_is_first_and_its_numbers_are_its_o
     assert not found.unread
     shop, host = found.rows[0], labelled(found, "host")
     assert shop.pod.startswith("web/shop-")
-    assert shop.container == "shop"
+    assert shop.holders[0].process == "nginx"
     assert (shop.values["queue"], shop.values["queue_limit"], shop.values["full_queues"]) == (129, 128, 1)
     assert (shop.values["overflows"] or 0) > 0
-    assert shop.fullest == "shop on 0.0.0.0:80"
+    assert shop.fullest == "nginx on 0.0.0.0:80"
     assert shop.hurts[0].severity == "critical"
     assert host.values["overflows"] == 0
     assert (host.values["queue"], host.values["full_queues"]) == (0, 0)

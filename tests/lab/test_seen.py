@@ -86,14 +86,14 @@ async def test_the_healthy_hosts_are_green(seen: Mapping[str, HostReport], host:
     assert seen[host].status is Status.OK, [finding.summary for finding in seen[host].findings]
 
 
-async def test_the_shop_overflows_and_its_cure_has_two_steps(seen: Mapping[str, HostReport]) -> None:
+async def test_nginx_overflows_and_its_fix_has_two_steps(seen: Mapping[str, HostReport]) -> None:
     report = seen["node-3"]
     assert findings(report, Severity.CRITICAL) == {"accept-queue-overflow"}
     found = next(finding for finding in report.findings if finding.id == "accept-queue-overflow")
     assert found.evidence["pod"] == "web/shop-6d4cf56db6-x7k2p"
     assert [offer.action for offer in found.offers] == ["sysctl.set"]
     assert found.offers[0].then is not None
-    assert found.offers[0].then.action == "service.reload"
+    assert found.offers[0].then.action == "service.restart"
 
 
 async def test_the_legacy_server_leaks_in_both_ways(seen: Mapping[str, HostReport]) -> None:

@@ -11,6 +11,7 @@ import webbrowser
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import replace
+from datetime import UTC, datetime, timedelta
 from fcntl import LOCK_EX, LOCK_NB, flock
 from pathlib import Path
 from typing import Annotated, Any
@@ -32,6 +33,9 @@ READY_FILE = "demo.ready"
 """File beside demo.json that exists once the bot answers. Scripts and tests wait for it."""
 COMMAND_FILE = "netdiag"
 """Script beside demo.json that runs netdiag on the demo's hosts, from any folder."""
+_FIRST_SWEEP = timedelta(minutes=3)
+"""Rounded down to a whole minute. The delay leaves time to try the first diagnosis before the sweep reports it."""
+_CLIENT_SECONDS = 5
 
 
 @cli.command(rich_help_panel="Operate")
@@ -119,6 +123,7 @@ async def _run_slack_and_hosts(
         me = terminal_actor().id
         people.setdefault(me, {})["terminal"] = me
         channels = {room.name: room.id for room in rooms}
+        sweep = (datetime.now(UTC) + _FIRST_SWEEP).replace(second=0, microsecond=0)
         overrides = {
             "state": directory / "store",
             "store": None,
@@ -135,10 +140,11 @@ async def _run_slack_and_hosts(
             "replayed": reason,
             "sick": sick,
             "command": str(directory / COMMAND_FILE),
+            "first_sweep": sweep.isoformat(),
         }
         if reason is not None:
             inventory = write_recorded_inventory(directory / "recorded", people)
-            inventory_files.write_sweeps(inventory, "alice", channels["netops"])
+            inventory_files.write_sweeps(inventory, "alice", channels["netops"], first=sweep)
             yield {**overrides, "inventory": inventory}, {**story, "inventory": str(inventory)}
             return
         parts = FULL_DEMO_PARTS if full else ()
@@ -149,8 +155,8 @@ async def _run_slack_and_hosts(
         up = Fleet.up(directory / "fleet", hosts=hosts, people=people, parts=parts)
         async with up as fleet, control.serve_requests(fleet):
             inventory = fleet.inventory_dir
-            inventory_files.write_sweeps(inventory, "alice", channels["netops"])
-            yield {**overrides, "inventory": inventory}, {**story, "inventory": str(inventory)}
+            inventory_files.write_sweeps(inventory, "alice", channels["netops"], first=sweep)
+            yield {**overrides, "inventory": inventory}, {**story, "inventory": str(inventory), "fleet": fleet.instance}
     finally:
         await slack.stop()
 
@@ -170,6 +176,8 @@ async def _run_demo(chosen: Any, story: dict[str, Any], directory: Path, *, open
         (directory / READY_FILE).touch()
         if open_page:
             webbrowser.open(story["url"])
+        if not story["replayed"]:
+            await _report_clients(story["fleet"], story["sick"])
 
     terminal.print_note("Starting the bot.")
     async with open_app(chosen) as app, asyncio.TaskGroup() as tasks:
@@ -177,6 +185,15 @@ async def _run_demo(chosen: Any, story: dict[str, Any], directory: Path, *, open
         telling = tasks.create_task(announce())
         await stop.wait()
         telling.cancel()
+
+
+async def _report_clients(fleet: int, host: str) -> None:
+    """Print what nginx's clients count, independently of netdiag, whenever their failures start or stop."""
+    from bot.demo.fleet.client_counts import watch_failures  # noqa: PLC0415
+
+    async for served, failed in watch_failures(fleet, host, _CLIENT_SECONDS):
+        line = f"Clients of nginx on {host}, last {_CLIENT_SECONDS} s: {served:,} requests served, {failed:,} failed"
+        terminal.stdout().print(Text(f"{datetime.now(UTC).astimezone():%H:%M:%S} {line}", "red" if failed else "green"))
 
 
 def _write_command(path: Path, story: dict[str, Any]) -> None:
@@ -200,12 +217,14 @@ def _ready_message(story: dict[str, Any]) -> RenderableType:
     from bot.demo.fleet.replay import format_notice  # noqa: PLC0415
 
     sick, command = story["sick"], _demo_command(story["command"])
+    sweep = datetime.fromisoformat(story["first_sweep"]).astimezone()
     text = Text.assemble(
         (f"{sick} is broken: try ", "bold"), (f"/netdiag {sick}", "bold cyan"), "\n\n",
         "1. Open  ", (story["url"], "bold cyan"), "\n",
         "2. In #netops, as Alice, type  ", (f"/netdiag {sick}", "bold"), "  and open the thread.\n",
         "3. Approve the fix as Bob: switch users at the bottom left.\n",
-        "   Nobody can approve their own request.\n\n",
+        "   Nobody can approve their own request.\n",
+        f"4. At {sweep:%H:%M}, a scheduled sweep checks all hosts and posts in #netops.\n\n",
         ("Ctrl-C stops everything.", "dim"),
     )  # fmt: skip
     if story["replayed"]:

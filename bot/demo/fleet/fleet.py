@@ -163,7 +163,7 @@ class Fleet:
     async def exec_in_container(
         self, host: str, name: str, argv: Sequence[str], *, stdin: str = "", within: float = 30.0
     ) -> subprocess.CompletedProcess[str]:
-        """Run a command in the container of a service, for example `shop` on `node-3`."""
+        """Run a command in the container of a service, for example `nginx` on `node-3`."""
         inner = f'exec nsenter -t "$(cat /run/{shlex.quote(name)}.pid)" -n -u -i -m -p -C -- "$@"'
         return await self.exec(host, ["sh", "-c", inner, "enter", *argv], stdin=stdin, within=within)
 

@@ -2,40 +2,23 @@
 
 import json
 from collections.abc import Mapping
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 import yaml
 
+from bot.adapters.files import first_files
 from bot.demo.fleet.plan import FleetLayout
 
 PolicyPeople = Mapping[str, Mapping[str, str]]
 
 
 def build_policy(people: PolicyPeople, self_approval: str) -> dict[str, Any]:
-    """Return the access policy. Everybody in `people` is on call; low and medium risk need one approval, high risk two.
-
-    If there is only one person, high risk needs one approval too.
-    """
-    return {
-        "people": {name: dict(identities) for name, identities in people.items()},
-        "groups": {"net-oncall": list(people)},
-        "rules": [
-            {"hosts": "all", "risk": ["low", "medium"], "approve": {"people": 1, "from": ["net-oncall"], "ttl": "30m"}},
-            {  # a reload cannot be undone, so its risk is high; it drops no connections, so one approval is enough
-                "hosts": "all",
-                "risk": ["high"],
-                "actions": ["service.reload"],
-                "approve": {"people": 1, "from": ["net-oncall"], "ttl": "30m"},
-            },
-            {
-                "hosts": "all",
-                "risk": ["high"],
-                "approve": {"people": min(2, len(people)), "from": ["net-oncall"], "ttl": "15m"},
-            },
-        ],
-        "self_approval": self_approval,
-    }
+    """Return the policy that `netdiag init` writes for `people`, with their identities and this `self_approval`."""
+    written = yaml.safe_load(first_files.write_policy([first_files.FirstPerson(name) for name in people]))
+    identities = {name: dict(given) for name, given in people.items()}
+    return {**written, "people": identities, "self_approval": self_approval}
 
 
 def build_groups(fleet: FleetLayout) -> dict[str, Any]:
@@ -94,10 +77,14 @@ def write_policy(directory: Path, people: PolicyPeople, self_approval: str) -> N
         (directory / "policy.yaml").unlink(missing_ok=True)
 
 
-def write_sweeps(directory: Path, owner: str, channel: str) -> None:
-    """Write sweeps.yaml with one sweep of the whole fleet on each weekday. `owner` is a person in the policy."""
-    daily = {"title": "The whole fleet", "cron": "0 7 * * mon-fri", "target": "all", "quiet": "digest"}
-    write_yaml(directory / "sweeps.yaml", {"sweeps": {"fleet": {**daily, "owner": owner, "channel": channel}}})
+def write_sweeps(directory: Path, owner: str, channel: str, *, first: datetime | None = None) -> None:
+    """Write sweeps.yaml with one sweep of the whole fleet. `owner` is a person in the policy.
+
+    It runs every 15 minutes, aligned to the minute of `first`. Without `first`, it runs once on each weekday.
+    """
+    cron = f"{first.astimezone(UTC).minute % 15}-59/15 * * * *" if first else "0 7 * * mon-fri"
+    sweep = {"title": "Scheduled sweep", "cron": cron, "target": "all", "quiet": "digest"}
+    write_yaml(directory / "sweeps.yaml", {"sweeps": {"fleet": {**sweep, "owner": owner, "channel": channel}}})
 
 
 def write_yaml(path: Path, value: Mapping[str, Any]) -> None:

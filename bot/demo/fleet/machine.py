@@ -36,6 +36,7 @@ TOOLS: Final[Mapping[str, str]] = {
     "ssh-keygen": "openssh-client",
     "sudo": "sudo",
     "service": "init-system-helpers",
+    "nginx": "nginx",
 }
 
 UML: Final = "linux.uml"

@@ -19,6 +19,29 @@ POD_ADDRESS: Final = "10.244.3.10"
 POD_GATEWAY: Final = "10.244.3.1"
 POD_NETWORK: Final = "10.244.3.0/24"
 
+_ACCESS_LOG: Final = "/var/log/access.pipe"
+_NGINX_CONF: Final = """\
+daemon off;
+pid /tmp/nginx.pid;
+error_log stderr;
+worker_rlimit_nofile 4096;
+events { worker_connections 2048; multi_accept on; }
+http {
+    client_body_temp_path /tmp/body;
+    fastcgi_temp_path /tmp/fastcgi;
+    proxy_temp_path /tmp/proxy;
+    scgi_temp_path /tmp/scgi;
+    uwsgi_temp_path /tmp/uwsgi;
+    log_format json escape=json '{"time":"$time_iso8601","request_id":"$request_id","client":"$remote_addr",'
+        '"host":"$host","request":"$request","status":$status,"bytes":$bytes_sent,"seconds":$request_time}';
+    access_log @LOG@ json;
+    server {
+        listen 80 backlog=4096;
+        return 200 "sold\\n";
+    }
+}
+""".replace("@LOG@", _ACCESS_LOG)
+
 
 @dataclass(frozen=True, slots=True)
 class HostService:
@@ -67,9 +90,11 @@ BUSY: Final = HostRole({"role": "api"}, (HostService("api", ("api.py", "8080")),
 SHOP: Final = HostRole(
     {"role": "ingress"},
     (
+        # It stalls nginx for 2 s at a time. A queue of 128 is too short for the 600 clients; one of 4096 is not.
+        HostService("log-shipper", ("log_shipper.py", _ACCESS_LOG), {"READY": _ACCESS_LOG}),
         HostService(
-            "shop",
-            ("shop.py", "80", "1000", "2.4"),  # quick enough for 600 clients, but a queue of 128 is not long enough
+            "nginx",
+            ("nginx", "-e", "stderr", "-c", "/etc/nginx/nginx.conf"),
             {
                 "POD": POD,
                 "NAMESPACE": POD_NAMESPACE,
@@ -83,6 +108,7 @@ SHOP: Final = HostRole(
     ),
     ("dial", POD_ADDRESS, "80", "600"),
     (POD_NETWORK,),
+    files={"etc/nginx/nginx.conf": _NGINX_CONF},
 )
 LEAKY: Final = HostRole(
     {"role": "legacy"},

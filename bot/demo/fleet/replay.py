@@ -76,7 +76,7 @@ async def record_hosts(
     return found
 
 
-_BUILD = re.compile(r"(?m)^(\s*kernel=\d+\.\d+\.\d+)-\S+$")
+_BUILD = re.compile(r"(?m)^(\s*(?:kernel=|dmesg .*Linux version )\d+\.\d+\.\d+)[- ].+$")
 
 
 def write_recordings(recordings: Mapping[str, Recording], directory: Path = RECORDINGS) -> None:

@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from bot.demo.fleet import cgroups, cpu_quota, network
+from bot.demo.fleet.client_counts import locate_counts
 from bot.demo.fleet.disk import HERE, create_disk, create_key_pair, find_python
 from bot.demo.fleet.extra_hosts import get_part_hosts
 from bot.demo.fleet.guest import Guest
@@ -143,8 +144,9 @@ class FleetRuntime:
         kind, address, port, *numbers = node.role.crowd
         clients = [find_python(), "-I", "-S", str(HERE / "programs/clients.py"), kind, address or node.address, port]
         argv = ["nsenter", "-t", str(switch), "-n", "-m", "-p", "-u", "--", *clients, *numbers]
+        environment = {**CLEAN_ENVIRONMENT, "COUNTS": str(locate_counts(self.claim.instance, node.name))}
         caller = subprocess.Popen(
-            argv, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, env=CLEAN_ENVIRONMENT
+            argv, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, env=environment
         )
         assert caller.stdout is not None
         self.clients.append(caller)

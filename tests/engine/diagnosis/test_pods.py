@@ -86,7 +86,7 @@ def test_a_recorded_node_shows_the_pod_that_hurts_before_the_host() -> None:
     assert shop.values["full_queues"] == 1
     assert (shop.values["overflows"] or 0) > 0
     assert shop.hurts[0].severity == "critical"
-    assert shop.fullest == "shop on 0.0.0.0:80"
+    assert shop.fullest == "nginx on 0.0.0.0:80"
     assert found.known
     assert not found.rows[1].hurts
 

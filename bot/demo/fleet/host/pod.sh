@@ -1,52 +1,49 @@
 #!/bin/sh
-# A minimal container runtime: nested namespaces behind a veth link. Names, files and control groups are as in a real one.
-# Usage: pod.sh start|stop NAME. /etc/default/NAME sets POD, NAMESPACE, UID_, ADDRESS, GATEWAY, SYSCTLS, COMMAND.
+# A minimal container runtime. Names, files and control groups are those of Kubernetes with containerd.
+# Usage: pod.sh start|stop|remove NAME. /etc/default/NAME sets POD, NAMESPACE, UID_, ADDRESS, GATEWAY, SYSCTLS, COMMAND.
+#
+# As in a real pod, a sandbox process holds the network namespace. `stop` and `start` replace only the container, so
+# the namespace keeps its sysctls and counters. After `remove`, the next `start` creates a new pod.
 set -eu
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 action=$1 name=$2
 . "/etc/default/$name"
 run=/run/pods/$name
 port=veth-$name
+logs=/var/log/pods/${NAMESPACE}_${POD}_$UID_
 slice=/sys/fs/cgroup/kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod$(echo "$UID_" | tr - _).slice
 
-# Half-open connections can keep a namespace alive after its processes end, so its link is deleted first, by name.
-stop() {
-    ip link delete "$port" 2>/dev/null || :
-    rm -rf "$run" "/var/log/pods/${NAMESPACE}_${POD}_$UID_"
-    rm -f /var/log/containers/"${POD}_${NAMESPACE}_$name"-*.log
-    for scope in "$slice"/*.scope; do
-        tries=50
-        while [ -d "$scope" ] && ! rmdir "$scope" 2>/dev/null && [ $tries -gt 0 ]; do
-            sleep 0.1
-            tries=$((tries - 1))
-        done
-    done
-}
+new_id() { od -An -v -tx1 -N32 /dev/urandom | tr -d ' \n'; }
 
-start() {
-    stop
-    id=$(od -An -v -tx1 -N32 /dev/urandom | tr -d ' \n')
-    mkdir -p "$run" /var/log/containers "/var/log/pods/${NAMESPACE}_${POD}_$UID_/$name"
-    log=/var/log/pods/${NAMESPACE}_${POD}_$UID_/$name/0.log
-    : >"$log"
-    ln -s "$log" "/var/log/containers/${POD}_${NAMESPACE}_$name-$id.log"
-    scope=
-    if [ -w /sys/fs/cgroup/cgroup.procs ]; then
-        scope=$slice/cri-containerd-$id.scope
-        mkdir -p "$scope"
-    fi
-    mkfifo "$run/go"
-    # The outer unshare stays in the node's network namespace and control group, like the shim of a real runtime.
-    setsid unshare --uts --ipc --mount --pid --fork --kill-child --propagation private \
-        unshare --net /bin/sh /etc/netdiag-demo/pod.sh inside "$name" "$scope" <"$run/go" >>"$log" 2>&1 &
-    exec 3>"$run/go"
-    tries=250
-    while [ ! -s "$run/pid" ]; do
+await_pid() {
+    tries=1000
+    while [ ! -s "$run/$1.pid" ]; do
         tries=$((tries - 1))
-        [ $tries -gt 0 ] || { echo "$name: the container did not start" >&2; exit 1; }
+        [ $tries -gt 0 ] || { echo "$name: the $1 did not start" >&2; exit 1; }
         sleep 0.02
     done
-    pid=$(cat "$run/pid")
+    cat "$run/$1.pid"
+}
+
+remove_scope() {
+    [ -s "$run/$1.id" ] || return 0
+    scope=$slice/cri-containerd-$(cat "$run/$1.id").scope
+    tries=50
+    while [ -d "$scope" ] && ! rmdir "$scope" 2>/dev/null && [ $tries -gt 0 ]; do
+        sleep 0.1
+        tries=$((tries - 1))
+    done
+    rm -f "$run/$1.id" "$run/$1.pid"
+}
+
+start_sandbox() {
+    mkdir -p "$run"
+    new_id >"$run/sandbox.id"
+    echo "$POD" >"$run/hostname"
+    # The outer unshare stays in the node's network namespace and control group, like the shim of a real runtime.
+    setsid unshare --uts --ipc --mount --pid --fork --kill-child --propagation private \
+        unshare --net /bin/sh /etc/netdiag-demo/pod.sh sandbox "$name" </dev/null >>"/var/log/$name.log" 2>&1 &
+    pid=$(await_pid sandbox)
     ip link add "$port" type veth peer name eth0 netns "$pid"
     ip address add "$GATEWAY/24" dev "$port"
     ip link set "$port" up
@@ -58,29 +55,57 @@ route add default via $GATEWAY
 EOF
     # shellcheck disable=SC2086 # split into words on purpose
     nsenter -t "$pid" -n sysctl -qw $SYSCTLS
-    echo "$pid" >"/run/$name.pid"
-    echo go >&3
-    exec 3>&-
 }
 
-# Runs as PID 1 of the container until it is replaced by the container's program.
-inside() {
+start() {
+    stop
+    [ -s "$run/sandbox.pid" ] || start_sandbox
+    new_id >"$run/container.id"
+    mkdir -p /var/log/containers "$logs/$name"
+    ln -s "$logs/$name/0.log" "/var/log/containers/${POD}_${NAMESPACE}_$name-$(cat "$run/container.id").log"
+    setsid unshare --mount --pid --fork --kill-child --propagation private \
+        nsenter -t "$(cat "$run/sandbox.pid")" -n -u -i /bin/sh /etc/netdiag-demo/pod.sh container "$name" \
+        </dev/null >"$logs/$name/0.log" 2>&1 &
+    await_pid container >"/run/$name.pid"
+}
+
+# The caller has ended the container's process.
+stop() {
+    rm -f /var/log/containers/"${POD}_${NAMESPACE}_$name"-*.log
+    remove_scope container
+}
+
+# Half-open connections can keep a namespace alive after its processes end, so its link is deleted first, by name.
+remove() {
+    "/etc/init.d/$name" stop
+    ip link delete "$port" 2>/dev/null || :
+    [ ! -s "$run/sandbox.pid" ] || kill -KILL "$(cat "$run/sandbox.pid")"
+    remove_scope sandbox
+    rm -rf "$run" "$logs"
+}
+
+# Runs as PID 1 of the sandbox or the container ($1), until the program in the other arguments replaces it.
+become() {
+    part=$1
+    shift
     read -r pid _ </proc/self/stat # this is still the node's /proc
-    [ -z "$3" ] || echo 0 >"$3/cgroup.procs"
-    echo "$pid" >"$run/pid.new"
-    mv "$run/pid.new" "$run/pid"
-    echo "$POD" >"$run/hostname"
+    if [ -w /sys/fs/cgroup/cgroup.procs ]; then
+        scope=$slice/cri-containerd-$(cat "$run/$part.id").scope
+        mkdir -p "$scope"
+        echo 0 >"$scope/cgroup.procs"
+    fi
     mount --bind "$run/hostname" /etc/hostname
     mount -t proc -o nosuid,nodev,noexec proc /proc
+    mount -t tmpfs -o nosuid,nodev,mode=1777,size=4m tmpfs /tmp
     hostname "$POD" 2>/dev/null || echo "$POD" >/proc/sys/kernel/hostname
-    read -r word
-    [ "$word" = go ] || exit 1
-    # shellcheck disable=SC2086 # split into words on purpose
-    HOSTNAME=$POD exec unshare --cgroup $COMMAND </dev/null
+    echo "$pid" >"$run/$part.pid"
+    # runc also makes the first process of a container a session leader.
+    HOSTNAME=$POD exec setsid unshare --cgroup "$@"
 }
 
+# shellcheck disable=SC2086 # split into words on purpose
 case $action in
-start) start ;;
-stop) stop ;;
-inside) inside "$@" ;;
+start | stop | remove) "$action" ;;
+sandbox) become sandbox sleep infinity ;;
+container) become container $COMMAND ;;
 esac

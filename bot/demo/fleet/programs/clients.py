@@ -1,13 +1,15 @@
 """Simulates clients of the demo servers. They run in the namespaces of the switch, and their number is limited.
 
 Usage: clients.py hold ADDRESS PORT COUNT      COUNT open connections with some traffic, and bursts of short ones
-       clients.py dial ADDRESS PORT COUNT      COUNT clients that connect, wait for the answer, and connect again
+       clients.py dial ADDRESS PORT COUNT      COUNT HTTP clients that send one request per connection
        clients.py leak ADDRESS PORT COUNT MORE COUNT connections closed and COUNT reset; then MORE of each, slowly
 
-Each prints "ready" once its load is established.
+Each prints "ready" once its load is established. `dial` keeps its numbers of served and failed requests in the file
+that the environment variable COUNTS names.
 """
 
 import contextlib
+import os
 import random
 import resource
 import select
@@ -82,6 +84,8 @@ def hold_connections(address: Address, count: int) -> None:
 ANSWER = 240.0  # seconds that a client waits for its answer; more than the longest queue takes
 TICK = 0.05  # seconds between looks at the clients' times
 CONNECT = 1.0  # seconds that a client waits for a connection; a free place in the queue is taken within milliseconds
+# A full queue also drops the last ACK of a handshake. Without a limit, that client would fail long after the fix.
+UNACKNOWLEDGED_MS = 2000
 
 
 @dataclass(slots=True)
@@ -93,13 +97,23 @@ class SimulatedClient:
     through: bool = False
 
 
+def write_counts(served: int, failed: int) -> None:
+    """Replace the file of counts atomically, if there is one."""
+    if path := os.environ.get("COUNTS"):
+        with open(f"{path}.new", "w") as file:
+            file.write(f"{served} {failed}\n")
+        os.replace(f"{path}.new", path)
+
+
 def dial_repeatedly(address: Address, count: int) -> None:
-    """Simulate `count` clients forever. Each has at most one connection."""
+    """Simulate `count` clients forever. A request fails unless it connects in time and gets the status 200."""
     lines = selectors.DefaultSelector()
     customers = [SimulatedClient(time.monotonic() + random.random()) for _ in range(count)]  # noqa: S311 - a load, no secret
     started, told = time.monotonic(), False
+    counts = {"served": 0, "failed": 0}
 
-    def rest(customer: SimulatedClient) -> None:
+    def rest(customer: SimulatedClient, *, served: bool = False) -> None:
+        counts["served" if served else "failed"] += 1
         if customer.line is not None:
             lines.unregister(customer.line)
             customer.line.close()
@@ -109,20 +123,22 @@ def dial_repeatedly(address: Address, count: int) -> None:
     def call(customer: SimulatedClient) -> None:
         customer.line = socket.socket()
         customer.line.setblocking(False)
+        customer.line.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, UNACKNOWLEDGED_MS)
         customer.line.connect_ex(address)
         customer.until = time.monotonic() + CONNECT
         lines.register(customer.line, selectors.EVENT_WRITE, customer)
 
     def hear(customer: SimulatedClient, line: socket.socket) -> None:
         if customer.through or line.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR):
+            answer = b""
             with contextlib.suppress(OSError):
-                line.recv(4096)  # read the answer, because closing with unread data would send a reset
-            rest(customer)
+                answer = line.recv(4096)
+            rest(customer, served=answer.split()[1:2] == [b"200"])
             return
         customer.through = True
         customer.until = time.monotonic() + ANSWER
         with contextlib.suppress(OSError):
-            line.send(b"GET / HTTP/1.0\r\n\r\n")
+            line.send(b"GET / HTTP/1.1\r\nHost: shop.example\r\n\r\n")
         lines.modify(line, selectors.EVENT_READ, customer)
 
     looked = started
@@ -137,6 +153,7 @@ def dial_repeatedly(address: Address, count: int) -> None:
         for customer in customers:
             if customer.until < now:
                 call(customer) if customer.line is None else rest(customer)
+        write_counts(**counts)
         if not told and now > started + 1.0 and sum(customer.through for customer in customers) >= min(count, 128):
             report_ready()
             told = True

@@ -1,8 +1,7 @@
 """A server that stalls: it requests a long accept queue, and takes what waits there only now and then.
 
 Usage: shop.py PORT PER_SECOND [PAUSE]. It serves that many clients per second; with PAUSE all of them at once, after
-so many seconds. On SIGHUP it closes its listener and opens a new one, like a server that binds again on reload.
-Connections in the old queue are reset, and the current somaxconn limits the new queue.
+so many seconds. Tests use it as a server that is too slow for any queue.
 """
 
 import signal
@@ -24,7 +23,6 @@ class SlowServer:
     def __init__(self, port: int) -> None:
         self.port = port
         self.listener = self.listen()
-        self.reload = False
         self.leaving: deque[tuple[float, socket.socket]] = deque()
 
     def listen(self) -> socket.socket:
@@ -50,17 +48,12 @@ class SlowServer:
                 pass  # it has disconnected
 
     def turn(self) -> None:
-        """Reopen the listener if requested, and close finished connections."""
-        if self.reload:
-            self.reload = False
-            self.listener.close()
-            self.listener = self.listen()
+        """Close finished connections."""
         while self.leaving and (self.leaving[0][0] < time.monotonic() or has_disconnected(self.leaving[0][1])):
             self.leaving.popleft()[1].close()
 
     def on_hangup(self, _signal: int, _frame: FrameType | None) -> None:
-        """Handle SIGHUP: reopen the listener at the next turn."""
-        self.reload = True
+        """Ignore SIGHUP. Like a real server on reload, it keeps its listener and that listener's backlog."""
 
 
 def has_disconnected(customer: socket.socket) -> bool:
