@@ -13,7 +13,10 @@ from PIL import Image
 
 ROOT = Path(__file__).parents[1]
 PICTURES = {
-    "thread.png": ("tests/e2e/test_story.py::test_a_question_becomes_a_cure_that_the_kernel_confirms", "5-thread.png"),
+    "approval.png": (
+        "tests/e2e/test_story.py::test_a_question_becomes_a_cure_that_the_kernel_confirms",
+        "approval.png",
+    ),
     "sweep.png": (
         "tests/demo/slack/test_sweep_in_channel.py::test_a_digest_with_its_pictures_is_read_and_its_card_approved",
         "sweep-1-digest-light.png",
