@@ -1,4 +1,4 @@
-"""Takes the pictures of README and docs anew: `make pictures`. Tests show them, in a browser.
+"""Takes the pictures of README and docs again: `make pictures`. Tests show them, in a browser.
 
 With the font Lato, they look like Slack (Debian: apt-get install fonts-lato).
 """
@@ -12,13 +12,14 @@ from pathlib import Path
 from PIL import Image
 
 ROOT = Path(__file__).parents[1]
+SWEEP = "tests/demo/slack/test_sweep_in_channel.py"
 PICTURES = {
     "approval.png": (
         "tests/e2e/test_story.py::test_a_question_becomes_a_cure_that_the_kernel_confirms",
         "approval.png",
     ),
     "sweep.png": (
-        "tests/demo/slack/test_sweep_in_channel.py::test_a_digest_with_its_pictures_is_read_and_its_card_approved",
+        f"{SWEEP}::test_a_digest_with_its_pictures_is_read_its_card_approved_and_a_finding_silenced",
         "sweep-1-digest-light.png",
     ),
 }
