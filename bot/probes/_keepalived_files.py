@@ -6,6 +6,7 @@ from fnmatch import fnmatchcase
 from typing import NamedTuple
 
 from bot.core.visit.probe import ParseError
+from bot.core.visit.scripts import read_script
 
 DEFAULT_PATH = "/etc/keepalived/keepalived.conf"
 MAX_DEPTH = 12
@@ -15,35 +16,10 @@ MAX_FILES = 1_000
 _VARIABLE = re.compile(r"\$\{?([A-Za-z_][A-Za-z0-9_]{0,63})\}?")
 _DEFINED = re.compile(r"\$([A-Za-z_][A-Za-z0-9_]{0,63})=(.{0,200})")
 
-_EMIT = r"""
-emit() ( # pid, pid whose files count (0: the host), path, depth; a subshell, because it recurses
-  [ "$4" -lt 4 ] && text=$(read_inside "$2" "$3" MAX_BYTES) || return 0
-  echo "-- file $1 $3"
-  text=$(printf '%s\n' "$text" | awk 'FILTER')
-  printf '%s\n' "$text"
-  set +f
-  root=/proc/$2/root; [ "$2" != 0 ] || root=
-  printf '%s\n' "$text" | grep '^include' | while read -r word path rest; do
-    path=${path#\"}; path=${path%\"}
-    case $path in /*) ;; *) path=${3%/*}/$path ;; esac
-    for file in "$root"$path; do emit "$1" "$2" "${file#"$root"}" $(( $4 + 1 )); done
-  done
+_EMIT = read_script(__name__, "_keepalived_files.print_file.sh")
+_EMIT_CONFIGURATION = read_script(__name__, "_keepalived_files.print_configuration.sh").replace(
+    "@DEFAULT_PATH@", DEFAULT_PATH
 )
-"""
-_EMIT_CONFIGURATION = rf"""
-emit_configuration() ( # pid
-  file={DEFAULT_PATH} next=
-  for word in $(tr '\000' '\n' <"/proc/$1/cmdline"); do
-    if [ -n "$next" ]; then file=$word next=; continue; fi
-    case $word in -f | --use-file) next=1 ;; --use-file=*) file=${{word#*=}} ;; -f?*) file=${{word#-f}} ;; esac
-  done
-  case $file in /*) ;; *) file=$(readlink "/proc/$1/cwd")/$file ;; esac
-  # If the process's root is not accessible, its files are the host's, unless it is in a container or has exited.
-  view=$1
-  [ -d "/proc/$1/root/" ] || grep -qE '[0-9a-f]{{64}}' "/proc/$1/cgroup" || ! grep -q . "/proc/$1/cmdline" || view=0
-  emit "$1" "$view" "$file" 0
-)
-"""
 
 
 def define_readers(awk_filter: str, max_bytes: int) -> str:

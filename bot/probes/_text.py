@@ -10,6 +10,7 @@ from pydantic_core import from_json
 
 from bot.core.text import format_first_names
 from bot.core.visit.probe import DENIED, Facts, JoinedFacts, NoEvidence, ParseError, Reading, Unknown
+from bot.core.visit.scripts import read_script
 
 T = TypeVar("T")
 
@@ -23,11 +24,7 @@ def require_tools(*tools: str) -> str:
     )
 
 
-FIND_IP = r"""
-# by its path: a busybox sh has an ip of its own, which knows less
-for ip in /usr/sbin/ip /sbin/ip /usr/bin/ip /bin/ip; do [ ! -x $ip ] || break; done
-[ -x $ip ] || { echo "ip: not found" >&2; exit 127; }
-"""
+FIND_IP = read_script(__name__, "_text.find_ip.sh")
 """Shell code that puts the path of `ip` into `$ip`, or ends the script when there is none."""
 
 
@@ -44,37 +41,14 @@ STAT_LINES = r"^[0-9]+ \(|\) [A-Za-z] -?[0-9]+ -?[0-9]+ -?[0-9]+ -?[0-9]+ "
 """Pattern of `grep -E` for /proc/PID/stat. If the name of the process has line breaks, it finds the first part and the
 last one, which has the numbers. `bot.core.visit.names` joins them."""
 
-LIST_PROCESSES = r"""
-list_processes() { # prints the pid of every process, that of its parent, and its start time
-  grep -sH '' /proc/[0-9]*/stat | awk '
-    { split($0, part, "/") }
-    part[3] != pid { if (row != "") print pid, row; pid = part[3]; row = "" }
-    sub(/.*\) /, "") { row = $2 " " $20 } # the last one counts: a name may have line breaks
-    END { if (row != "") print pid, row }'
-}
-"""
+LIST_PROCESSES = read_script(__name__, "_text.list_processes.sh")
 """Shell function for scripts that need the parent or the start time of all processes."""
 
-FIND_RULE_SAVERS = r"""
-find_savers() { # ip or ip6; puts the programs that print the rules of its tables into $legacy and $modern
-  legacy= modern=
-  [ ! -x "$(command -v "${1}tables-legacy-save")" ] || legacy=${1}tables-legacy-save
-  [ ! -x "$(command -v "${1}tables-nft-save")" ] || modern=${1}tables-nft-save
-  case $(readlink -f "$(command -v "${1}tables-save")") in
-    '') ;; *nft*) [ -n "$modern" ] || modern=${1}tables-save ;; *) [ -n "$legacy" ] || legacy=${1}tables-save ;;
-  esac
-}
-"""
+FIND_RULE_SAVERS = read_script(__name__, "_text.find_rule_savers.sh")
 """Shell function. `iptables-save` is one of two programs: each shows the rules of its own part of the kernel only, and
 that for nftables would load it."""
 
-BARRED = r"""
-barred() { # namespace, pid: after a command failed there; tells of a namespace that this login may not enter
-  [ -e "/proc/$2/net/dev" ] || return 0 # its process ended
-  command -v nsenter >/dev/null && ! nsenter -t "$2" -n true 2>/dev/null || return 1 # it is the command that fails
-  printf 'barred %s\n' "$1"
-}
-"""
+BARRED = read_script(__name__, "_text.report_barred.sh")
 """Shell function for scripts that enter namespaces. :func:`split_barred` takes its lines out."""
 
 _BARRED = re.compile(r"^barred (\d{1,20})(?:\n|\Z)", re.MULTILINE)

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, ParseError
+from bot.core.visit.scripts import read_script
 from bot.probes._text import parse_number, parse_process_start
 
 SSH_SERVERS = ("sshd", "sshd-session", "sshd-auth", "dropbear", "tinysshd", "tailscaled", "teleport")
@@ -43,67 +44,13 @@ class WayIn(Facts):
     """Interface that leads back to the peer; empty when unknown."""
 
 
-CLIMB = r"""
-function units_above(pids,   n, lowest, pid, at, line, part, field, places) { # says them and all processes above them
-  for (n = split(pids, lowest); n; n--) for (pid = lowest[n]; pid != 0; pid = field[2]) {
-    at = "/proc/" pid; line = ""
-    while ((getline part <(at "/stat")) > 0) line = line part " " # a name may have line breaks
-    close(at "/stat"); if (line == "") break
-    gsub(/\r/, " ", line); say("way process " line); places = places " " at "/environ"
-    sub(/.*\) /, "", line); split(line, field)
-  }
-  return places
-}
-"""
+CLIMB = read_script(__name__, "_way_in.list_ancestors.awk")
 """awk: its function returns the files with the environment of the processes above."""
 
-FIND_WAY_IN = (
-    CLIMB
-    + r"""
-function units_way(   places, came, n, path, k, line, look) { # returns the connection
-  places = units_above(ENVIRON["VISIT"])
-  # sudo takes the variable away, but the login shell below the SSH server has it
-  came = ENVIRON["SSH_CONNECTION"]
-  if (length(sprintf("%c-", 0)) == 2) {
-    n = split(places, path, " ")
-    for (k = 1; k <= n && came == ""; k++) {
-      while (came == "" && (getline line <path[k]) > 0) came = units_connection(line)
-      close(path[k])
-    }
-  } else { # the awk of busybox ends a line at NUL, which stands between the variables
-    look = "cat" places " 2>/dev/null | tr \"\\000\" \"\\n\""
-    while (came == "" && (look | getline line) > 0) came = units_connection(line)
-    close(look)
-  }
-  say("way connection " came); say("way netns " ENVIRON["NETNS_SELF"])
-  return came
-}
-function units_connection(line,   at) {
-  if (!(at = index(line, "SSH_CONNECTION="))) return ""
-  line = substr(line, at + 15)
-  return match(line, /^[^ ]+ [0-9]+ [^ ]+ [0-9]+/) ? substr(line, 1, RLENGTH) : ""
-}
-"""
-)
+FIND_WAY_IN = CLIMB + read_script(__name__, "_way_in.find_connection.awk")
 """awk: says lines that begin with "way", for :func:`split_way_in`."""
 
-FOLLOW_WAY_IN = (
-    f"climb='{CLIMB}'"
-    r"""
-follow_way_in() { # the four words of the connection: where it leads, and the processes at its other end if that is here
-  route=$(ip -o route get "${1%%%*}" from "${3%%%*}")
-  printf 'way route %s\n' "$route"
-  case $route in local\ *) ;; *) return ;; esac
-  ends=$(ss -Htnp state established "( sport = :$2 and dport = :$4 )")
-  pids=
-  while :; do
-    case $ends in *pid=*) ;; *) break ;; esac
-    ends=${ends#*pid=}; pids="$pids ${ends%%[!0-9]*}"
-  done
-  [ -z "$pids" ] || awk -v pids="$pids" "$climb"'function say(text) { print text } BEGIN { units_above(pids) }'
-}
-"""
-)
+FOLLOW_WAY_IN = f"climb='{CLIMB}'" + read_script(__name__, "_way_in.follow_connection.sh")
 """sh: the function prints further lines that begin with "way"."""
 
 _ADDRESS = r"([0-9A-Fa-f.:]{2,45})(?:%([^ ]{1,20}))?"

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.visit.probe import DENIED, Facts, Idle, JoinedFacts, ParseError, PartialFacts, Probe, Reading
+from bot.core.visit.scripts import read_script
 from bot.probes._text import (
     LIST_PROCESSES,
     get_known_facts,
@@ -60,66 +61,7 @@ class AcceptorsFacts(PartialFacts):
     full."""
 
 
-SCRIPT = (
-    require_tools("grep", "awk", "ls")
-    + LIST_PROCESSES
-    + r"""
-printf '%s' "$CARRY" | awk '
-  $1 == "queued" { queued[$3] = 1 } $1 == "accepts" { delete queued[$2] }
-  END { for (inode in queued) print "unowned", inode }'
-# the holders that were seen, and their children: workers share the socket of the process that made it
-family=$(list_processes | awk '
-  BEGIN { n = split(ENVIRON["CARRY"], line, "\n")
-    for (i = 1; i <= n; i++) { split(line[i], word); if (word[1] == "accepts") holder[word[3]] = 1 } }
-  $1 in holder || $2 in holder { print "/proc/" $1 "/fd" }' | head -n 256)
-[ -n "$family" ] || { echo none; exit 0; }
-held=$(ls -ln $family /dev/null 2>/dev/null | awk '
-  BEGIN { n = split(ENVIRON["CARRY"], line, "\n")
-    for (i = 1; i <= n; i++) {
-      split(line[i], word); if (word[1] == "accepts") queued["socket:[" word[2] "]"] = word[2]
-    }
-  }
-  /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); at = part[3]; next }
-  / -> / {
-    count[at]++
-    if ($NF in queued && !((at, $NF) in told) && m < 32) { told[at, $NF] = 1; row[++m] = at " " queued[$NF] }
-  }
-  END { for (i = 1; i <= m; i++) { split(row[i], word); print "holds", row[i], count[word[1]] } }')
-printf '%s\n' "$held"
-files= own= groups=
-set -- $held
-while [ $# -ge 4 ]; do
-  case $files in *" /proc/$2/task/"*) ;; *)
-    files="$files $(echo /proc/$2/task/*/stat /proc/$2/task/*/wchan)"
-    own="$own /proc/$2/limits /proc/$2/comm"
-    while IFS=: read -r id kinds path; do
-      case $id,$kinds in
-        0,) stat=/sys/fs/cgroup$path/cpu.stat ;;
-        *,*cpuacct*|*,cpu) stat=/sys/fs/cgroup/cpu$path/cpu.stat ;;
-        *) continue ;;
-      esac
-      [ ! -r "$stat" ] || groups="$groups $2 $stat"
-    done <"/proc/$2/cgroup" ;;
-  esac
-  shift 4
-done
-grep -sH '' $own | grep -E '^/proc/[0-9]+/(comm:|limits:Max open files)'
-throttled() {
-  set -- $groups
-  while [ $# -ge 2 ]; do
-    while read -r key value; do [ "$key" != nr_throttled ] || echo "throttled $1 $value"; done <"$2"
-    shift 2
-  done
-}
-throttled
-for look in 1 2 3; do
-  echo "look $look"; grep -sH '' $files
-  [ $look = 3 ] || sleep 0.2 || sleep 1
-done
-throttled
-:
-"""
-)
+SCRIPT = require_tools("grep", "awk", "ls") + LIST_PROCESSES + read_script(__name__, "acceptors.sample_threads.sh")
 
 _FROZEN = frozenset({"do_freezer_trap", "__refrigerator"})
 _TASK = re.compile(r"task/(\d{1,10})/(stat|wchan)")

@@ -12,6 +12,7 @@ from pydantic import Field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Scope
+from bot.core.visit.scripts import read_script
 from bot.probes._text import parse_address_row, parse_process_lines, require_evidence, require_tools, split_netns
 from bot.probes.netns import label_namespaces
 
@@ -66,38 +67,11 @@ class AddressesFacts(Facts):
 
 GATHER = Gather(
     ("net/if_inet6",),
-    awk=r"""
-function addresses(   i, k, path, word, six) {
-  spaces()
-  for (i = 1; i <= SPACES; i++) {
-    path = net(i, "if_inet6")
-    if (ROWS[path] && !six++) say(path ":")
-    for (k = 1; k <= ROWS[path]; k++) {
-      split(ROW[path, k], word)
-      if (word[5] ~ /^[0-9a-f]?[89a-f]$/) say(path ":" ROW[path, k])
-    }
-  }
-  say(""); ask("way out")
-}
-""",
+    awk=read_script(__name__, "addresses.gather.awk"),
 )
 
 # The default route is the first row. The script stops there, because a router may have a million routes.
-SCRIPT = (
-    require_tools("grep", "ip")
-    + r"""
-way=
-while read -r device to via flags count use metric mask rest; do
-  [ "$to$mask" = 0000000000000000 ] && [ "$via" != 00000000 ] || continue
-  mac=; read -r mac <"/sys/class/net/$device/address"
-  way=$device; echo "via $device $via $mac"; break
-done </proc/net/route
-[ -n "$way" ] || exit 0
-grep -sE " $way *\$" /proc/net/arp
-echo
-ip -o -4 addr show dev "$way"
-"""
-)
+SCRIPT = require_tools("grep", "ip") + read_script(__name__, "addresses.read_gateway.sh")
 
 _FAILED = re.compile(r"([0-9a-f]{32}) [0-9a-f]{1,8} [0-9a-f]{1,4} [0-9a-f]{1,4} ([0-9a-f]{1,4}) +(\S{1,60})")
 _VIA = re.compile(r"via (\S{1,60}) ([0-9A-F]{8})(?: ([0-9a-f:]{0,59}))?")

@@ -9,6 +9,7 @@ from collections.abc import Mapping, Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
+from bot.core.visit.scripts import read_script
 from bot.probes._text import require_evidence
 from bot.probes.netns import label_namespaces
 
@@ -80,15 +81,7 @@ class BondingFacts(Facts):
 
 GATHER = Gather(
     ("net/bonding/*",),
-    awk=r"""
-function bonding(   k, path, found) {
-  for (path in ROWS) if (path ~ /^\/proc\/[0-9]+\/net\/bonding\/[^\/]+$/) found = 1
-  if (!found) { say("none"); return }
-  spaces()
-  for (path in ROWS) if (path ~ /^\/proc\/[0-9]+\/net\/bonding\/[^\/]+$/)
-    for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
-}
-""",
+    awk=read_script(__name__, "bonding.gather.awk"),
 )
 
 

@@ -11,6 +11,7 @@ from datetime import UTC, datetime
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling
+from bot.core.visit.scripts import read_script
 from bot.probes._text import parse_number
 
 MOST = 4
@@ -52,47 +53,12 @@ class CertificatesFacts(Facts):
 GATHER = Gather(
     ("/proc/stat",),
     skips="^(intr|softirq) ",
-    awk=r"""
-function certificates(   i, n, path, word, local, port, least) {
-  if (SAMPLE == 1) return
-  path = "/proc/stat"
-  for (i = 1; i <= ROWS[path]; i++)
-    if (split(ROW[path, i], word) && word[1] == "btime") say("now " int(word[2] + uptime()))
-  for (i = 1; i <= LINES; i++) if (split(CARRIED[i], word) && word[1] == "tls") local[word[2] + 0] = word[3]
-  for (n = 1; n <= MOST; n++) {
-    least = 0
-    for (port in local) if (!least || port + 0 < least) least = port + 0
-    if (!least) return
-    say("listener " least " " local[least]); ask(least " " local[least]); delete local[least]
-  }
-}
-""".replace("MOST", str(MOST)),
+    awk=read_script(__name__, "certificates.gather.awk").replace("MOST", str(MOST)),
 )
 
 # Without authorities and settings to load, openssl takes a sixth of the time. After one server that hangs, no other is
 # asked.
-SCRIPT = r"""
-command -v openssl >/dev/null && command -v timeout >/dev/null || { echo 'lacks openssl'; exit 0; }
-export OPENSSL_CONF=/dev/null SSL_CERT_FILE=/dev/null SSL_CERT_DIR=/dev/null
-set -f; set -- $PLAN
-while [ $# -ge 2 ]; do
-  at=${2%:*}
-  case $at in
-    '*' | 0.0.0.0 | '[::]' | ::) at=127.0.0.1 ;;
-    *%*) at=${at%%\%*} ;; # what is bound to an interface
-  esac
-  said=$(timeout 2 openssl s_client -connect "$at:$1" </dev/null 2>/dev/null)
-  status=$?
-  case $said in
-    *'-----BEGIN CERTIFICATE-----'*)
-      said=${said#*-----BEGIN CERTIFICATE-----}
-      printf 'certificate %s' "$1"; printf ' %s' ${said%%-----END*}; echo ;;
-    *) case $status in 124 | 137 | 143) echo "silent $1"; exit 0 ;; *) echo "none $1" ;; esac ;;
-  esac
-  shift 2
-done
-:
-"""
+SCRIPT = read_script(__name__, "certificates.fetch.sh")
 
 _LISTENER = re.compile(r"listener (\d{1,5}) (\S{1,80})")
 _ANSWER = re.compile(r"(certificate|silent|none) (\d{1,5})((?: [A-Za-z0-9+/=]{1,80}){0,400})")

@@ -14,6 +14,7 @@ from typing import Annotated, Any
 from bot.core.path.verdict import REACHED, SLOW_MS, WORDS
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import NONE, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
+from bot.core.visit.scripts import read_script
 from bot.probes import flow_attempts
 
 ATTEMPTS = 4
@@ -51,25 +52,7 @@ class ExpectedPathsFacts(Facts):
     """The expected places, and what came of the attempts to reach them."""
 
 
-SCRIPT = (
-    r"""
-[ -n "${expected_paths:-}" ] || { echo unasked; exit 0; }
-attempt() {"""
-    + flow_attempts.SCRIPT
-    + r"""}
-find() { # a name is looked up once, as programs do it
-  case $flow_to in *:*) return ;; *[!0-9.]*) ;; *) return ;; esac
-  ! command -v getent >/dev/null || flow_to=$(getent ahosts "$flow_to" | awk '/STREAM/ { print $1; exit }')
-}
-printf '%s\n' "$expected_paths" | {
-  while read -r path flow_to flow_port flow_protocol; do
-    ( find; said=unresolved; [ -z "$flow_to" ] || said=$(attempt); printf 'path %s\n%s\n' "$path" "$said" ) &
-    n=$(( ${n:-0} + 1 )); [ $(( n % at_once )) -gt 0 ] || wait
-  done
-  wait
-}
-"""
-)
+SCRIPT = read_script(__name__, "expected_paths.connect.sh").replace("@SCRIPT@", flow_attempts.SCRIPT)
 _PATH = re.compile(r"^path (\S{1,300})\n", re.MULTILINE)
 
 

@@ -11,6 +11,7 @@ from shlex import quote
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, NoEvidence, NotApplicable, ParseError, Probe, Reading
+from bot.core.visit.scripts import read_script
 from bot.probes._flow import ENTER_FLOW
 
 DEADLINE = 4
@@ -157,40 +158,13 @@ if full and large:
     print("large", full, echo(full, min(1, 0.1 + 3 * quickest)) or ("lost" if swallowed else "-"))
 """
 
-_DIAL = r"""
-to=$1 port=$2 protocol=$3 count=$4 together=$5 limit=$6
-now() { read -r up rest </proc/uptime; now=$(( ${up%.*} * 1000 + 10#${up#*.} * 10 )); }
-dial() {
-  now; began=$now
-  said=$(timeout "$limit" bash -c 'exec 3<>"/dev/$1/$2/$3"' bash "$protocol" "$to" "$port" 2>&1)
-  status=$?; now
-  case $status$said in
-    0*) word=connected; [ "$protocol" = tcp ] || word=sent ;;
-    124*) word=silent ;; *refused*) word=refused ;; *nreachable*|*"No route"*) word=unreachable ;;
-    *"assign requested"*) word=no-port ;; *permitted*) word=forbidden ;; *) word=silent ;;
-  esac
-  echo "try $1 $word $(( now - began )) - 0"
-}
-n=0
-while [ $n -lt "$count" ]; do
-  dial $n & n=$(( n + 1 )); [ $(( n % together )) != 0 ] || [ $n -ge "$count" ] || sleep 1
-done
-wait
-"""
+_DIAL = read_script(__name__, "flow_attempts.connect_with_bash.sh")
 
 
 SCRIPT = (
     ENTER_FLOW
     + f"try={quote(_TRY)} dial={quote(_DIAL)}\n"
-    + r"""
-[ "$flow_attempts" -gt 0 ] || { echo unasked; exit 0; }
-limit=DEADLINE; [ "${flow_together:=2}" = 2 ] || limit=1 # where only the packets count, nobody waits for answers
-set -- "$flow_to" "$flow_port" "$flow_protocol" "$flow_attempts" "$flow_together" $limit "${flow_large:-0}"
-if command -v python3 >/dev/null; then at python3 -I -S -c "$try" "$@"
-elif command -v bash >/dev/null && command -v timeout >/dev/null; then at bash -c "$dial" bash "$@"
-else echo 'no tool'
-fi
-""".replace("DEADLINE", str(DEADLINE))
+    + read_script(__name__, "flow_attempts.connect.sh").replace("DEADLINE", str(DEADLINE))
 )
 
 _WORD = r"answered|connected|sent|closed|mute|refused|unreachable|silent|no-port|forbidden|E[A-Z0-9]{2,15}|\?"

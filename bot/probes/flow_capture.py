@@ -14,6 +14,7 @@ from typing import Annotated, Any
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import NONE, Facts, JoinedFacts, NoEvidence, NotApplicable, ParseError, Probe, Reading
+from bot.core.visit.scripts import read_script
 from bot.probes import flow_attempts
 from bot.probes._text import parse_number
 
@@ -108,22 +109,13 @@ print("end", pid, start, busy or end, end, struct.unpack("II", s.getsockopt(263,
 """
 
 SCRIPT = (
-    r"""
-[ -n "${capture_pids:-}" ] || { echo unasked; exit 0; }
-command -v python3 >/dev/null || { echo 'no tool'; exit 0; }
-[ -e /proc/net/packet ] || { echo 'no sockets'; exit 0; }
-attempt() {"""
-    + flow_attempts.SCRIPT
-    + f"""}}
-capture={quote(CAPTURE)}
-for pid in $capture_pids; do
-  enter=; [ "$pid" = 0 ] || enter="nsenter -t $pid -n"
-  $enter python3 -I -S -c "$capture" "$pid" {SECONDS} {QUIET} {MOST} "$capture_filter" "$capture_rare" &
-done
-[ "${{flow_attempts:-0}}" = 0 ] || {{ sleep {LEAD}; ( attempt ) >/dev/null; }}
-wait
-echo "clock $(date +%s)"
-"""
+    read_script(__name__, "flow_capture.capture.sh")
+    .replace("@SCRIPT@", flow_attempts.SCRIPT)
+    .replace("@CAPTURE@", quote(CAPTURE))
+    .replace("@SECONDS@", str(SECONDS))
+    .replace("@QUIET@", str(QUIET))
+    .replace("@MOST@", str(MOST))
+    .replace("@LEAD@", str(LEAD))
 )
 _WHY = {
     "no tool": "the host has no python3, which reads the packets; install it",

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, NoEvidence, NotApplicable, ParseError, Probe, Reading
+from bot.core.visit.scripts import read_script
 from bot.probes._filter_rules import PRINT_RULES, READ_RULES
 from bot.probes._flow import ENTER_FLOW
 from bot.probes._text import get_known_facts, parse_number, require_tools
@@ -59,46 +60,7 @@ SCRIPT = (
     ENTER_FLOW
     + require_tools("awk", "readlink")
     + PRINT_RULES
-    + r"""
-net=/proc/net within=
-[ "$flow_pid" = 0 ] || net=/proc/$flow_pid/net within="nsenter -t $flow_pid -n"
-case $flow_to in *:*) families=ip6 ;; *) families=ip ;; esac
-kinds=' ' rest=
-{ read -r rest <$net/${families}_tables_names; } 2>/dev/null; [ -z "$rest" ] || kinds=" $families "
-nft=0; [ -e /proc/modules ] || nft=1
-{ read -r nft </sys/module/nf_tables/refcnt; } 2>/dev/null
-[ "$nft" = 0 ] || kinds="$kinds""nft "
-[ "$kinds" != ' ' ] || { echo 'lost 0 0'; exit 0; }
-[ ! -e $net/${families}_tables_names ] || [ -r $net/${families}_tables_names ] || { echo closed; exit 0; }
-balanced=$net/ip_vs; [ -r $balanced ] || balanced=
-awk '
-  FILENAME ~ /ip_vs$/ { if (FNR > 3) skip = 1; next }
-  $1 != head { head = $1; split($0, name); next }
-  { for (i = 2; i <= NF; i++) n[name[i]] = $i; head = "" }
-  END {
-    if (skip) { print "lost 0 0"; exit }
-    lost = n["InReceives"] + n["ReasmOKs"] - n["InDelivers"] - n["ForwDatagrams"] - n["InHdrErrors"]
-    lost -= n["InAddrErrors"] + n["InUnknownProtos"] + n["InDiscards"] + n["ReasmReqds"]
-    lost -= n["InNoRoutes"] + n["InTruncatedPkts"] + n["IPReversePathFilter"]
-    unsent = "OutTransmits" in n ? n["OutRequests"] + n["ForwDatagrams"] - n["OutTransmits"] : 0
-    printf "lost %d %d\n", lost, unsent
-  }' $net/snmp $net/netstat $balanced
-dump 2>/dev/null | awk '
-  BEGIN { pass = 1 }
-  function deny(count, text) {
-    if (text ~ /ct state invalid|--ctstate INVALID/) return # it hits the odd packet of a connection that ended
-    found[++n] = count; at[n] = tool SUBSEP table SUBSEP chain; rule[n] = text
-  }
-"""
-    + READ_RULES
-    + r"""
-  END {
-    for (k = 1; k <= n; k++) {
-      split(at[k], part, SUBSEP)
-      print "deny\t" found[k] "\t" part[1] "\t" part[2] "\t" part[3] "\t" hooks(at[k], 0) "\t" rule[k]
-    }
-  }'
-"""
+    + read_script(__name__, "flow_filter.read_rules.sh").replace("@READ_RULES@", READ_RULES)
 )
 
 _DENIAL = re.compile(

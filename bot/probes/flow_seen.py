@@ -10,6 +10,7 @@ from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
+from bot.core.visit.scripts import read_script
 from bot.probes._flow import ENTER_FLOW, HEX_ADDRESS, parse_hex_address, require_address
 from bot.probes._text import parse_number
 
@@ -70,49 +71,7 @@ class FlowSeenFacts(Facts):
     """Why there can be none in `tracked`: the kernel tracks no connections, or its list was not read; else empty."""
 
 
-_SCRIPT = (
-    ENTER_FLOW
-    + r"""
-# for TCP not -l, with which the kernel walks the table of connections, too; ss then leaves out the state
-case $flow_protocol in udp) kind=-lnu ;; *) kind='-nt state listening' ;; esac
-# with these variables ss reads the kernel's lists of UDP; by itself it would load the module udp_diag
-export PROC_NET_UDP=/proc/net/udp PROC_NET_UDP6=/proc/net/udp6
-if [ "$flow_port" != 0 ]; then
-  # an old ss knows no -H
-  found=$(at ss -H $kind "sport = :$flow_port" 2>/dev/null || at ss $kind "sport = :$flow_port") || exit
-  printf '%s\n' "$found" | sed -n 's/^ *\([0-9]\)/LISTEN \1/; /^[A-Z]*  *[0-9]/s/^/listen /p'
-fi
-net=/proc/net; [ "$flow_pid" = 0 ] || net=/proc/$flow_pid/net
-pick() { # the flows that begin with this destination: the first of them with an answer, and without
-  awk -v to="dst=$flow_to" -v port="dport=$flow_port" -v protocol="$flow_protocol" '
-    match($0, / dst=[^ ]+ sport=[^ ]+ dport=[^ ]+ /) && split(substr($0, RSTART + 1, RLENGTH - 2), word, " ") &&
-      word[1] == to && word[3] == port && $0 ~ "(^| )" protocol " " && n[/UNREPLIED/ ? 1 : 0]++ < 10 {
-      print "tracked", $0
-    }'
-}
-# a shell would read one digit
-set -- $(cd /proc/sys/net/netfilter && at cat nf_conntrack_count nf_conntrack_udp_timeout nf_conntrack_max \
-  nf_conntrack_buckets)
-while read -r name memory unit; do [ "$name" != MemAvailable: ] || break; done </proc/meminfo
-echo "table ${1:-0} ${3:-0} ${2:-0} ${4:-0} ${memory:-0}"
-if [ $# = 0 ]; then echo 'untracked this kernel tracks no connections'
-elif [ "$1" -gt MOST ]; then echo "untracked there are $1 tracked flows, too many to look through"
-elif [ -r $net/nf_conntrack ]; then grep -F " dst=$flow_to " $net/nf_conntrack | pick
-elif [ "$(id -u)" != 0 ]; then echo 'untracked only root may read the tracked flows'
-elif [ -d /sys/module/nf_conntrack_netlink ] && command -v conntrack >/dev/null; then
-  at conntrack -L -p "$flow_protocol" -d "$flow_to" --dport "$flow_port" | pick
-else echo 'untracked the host shows no list of tracked flows (/proc/net/nf_conntrack)'
-fi
-[ ! -r $net/ip_vs_conn ] || head -n BALANCED $net/ip_vs_conn |
-  awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" '
-"""
-    + HEX_ADDRESS
-    + r"""
-    BEGIN { to = hexadecimal(to); port = sprintf("%04X", port); protocol = toupper(protocol) }
-    $1 == protocol && $4 == to && $5 == port && n[$8 == "SYN_RECV"]++ < 10 { print "balanced", $2, $3, $6, $7, $8 }'
-:
-"""
-)
+_SCRIPT = ENTER_FLOW + read_script(__name__, "flow_seen.find_flow.sh").replace("@HEX_ADDRESS@", HEX_ADDRESS)
 
 SCRIPT = _SCRIPT.replace("MOST", str(MOST_TRACKED)).replace("BALANCED", str(MOST_BALANCED))
 

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Sampling, Scope
+from bot.core.visit.scripts import read_script
 from bot.probes._text import (
     BARRED,
     FIND_IP,
@@ -62,40 +63,10 @@ class ForwardingFacts(PartialFacts):
 # One other namespace with a gateway is enough to look closer: `routes` carries the first two.
 GATHER = Gather(
     ("net/snmp", "net/snmp6"),
-    awk=r"""
-function forwarding(   i, k, path, word, strays, before, closed, guest, guests) {
-  spaces()
-  for (k = 1; k <= LINES; k++) {
-    split(CARRIED[k], word)
-    if (word[1] == "strays") before[word[2]] = word[3]
-    if (word[1] == "gateway") { guest[word[2]] = 1; guests++ }
-  }
-  for (i = 1; i <= SPACES; i++) {
-    path = net(i, "snmp"); strays = counter(path, "Ip", "InAddrErrors") + counter6(net(i, "snmp6"), "Ip6InAddrErrors")
-    if (SAMPLE == 1) { if (strays > 0) carry("strays " ID[i] " " strays); continue }
-    closed = counter(path, "Ip", "Forwarding") == 2
-    closed = closed && (strays > 0 || i == OWN) && guests > (ID[i] in guest)
-    if (closed || strays > before[ID[i]] + 0) ask(ID[i] " " PID[i])
-  }
-}
-""",
+    awk=read_script(__name__, "forwarding.gather.awk"),
 )
 
-SCRIPT = (
-    FIND_IP
-    + require_tools("grep")
-    + BARRED
-    + r"""
-look="$ip -o addr show; cd /proc/sys/net && grep -sH '' ipv4/conf/*/forwarding ipv6/conf/all/forwarding"
-set -- $PLAN
-while [ $# -ge 2 ]; do
-  echo "in $1"
-  if [ "$1" = "$NETNS_SELF" ]; then (eval "$look"); else nsenter -t "$2" -n sh -c "$look" || barred "$1" "$2"; fi
-  shift 2
-done
-:
-"""
-)
+SCRIPT = FIND_IP + require_tools("grep") + BARRED + read_script(__name__, "forwarding.read_settings.sh")
 
 _SETTING = re.compile(r"ipv([46])/conf/([^/]{1,64})/forwarding:(\d{1,3})")
 LINK_LOCAL = "169.254."

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading
+from bot.core.visit.scripts import read_script
 from bot.probes._text import parse_process_lines, require_evidence, split_netns
 from bot.probes.netns import get_namespaces, label_namespaces
 
@@ -37,25 +38,7 @@ class HostAddressesFacts(Facts):
 # read to the end there.
 GATHER = Gather(
     ("/sys/class/net/*/address", "net/if_inet6"),
-    awk=r"""
-function host_addresses(   i, k, path, word, line, last, n, told, name) {
-  spaces()
-  for (i = 1; i <= SPACES; i++) {
-    path = net(i, "fib_trie"); n = 0; split("", told)
-    while ((getline line <path) > 0 && n++ < 200000) {
-      if (line ~ /\|--/) { last = line; sub(/.*\|-- */, "", last) }
-      else if (line ~ /\/32 host LOCAL/ && last !~ /^127\./ && !(last in told)) { told[last] = 1; say(path ":" last) }
-    }
-    close(path)
-    path = net(i, "if_inet6")
-    for (k = 1; k <= ROWS[path]; k++) { split(ROW[path, k], word); if (word[4] == "00") say(path ":" word[1]) }
-  }
-  say("")
-  for (name in ROWS) if (name ~ /^\/sys\/class\/net\/[^\/]*\/address$/) {
-    split(name, word, "/"); say(word[5] " " ROW[name, 1])
-  }
-}
-""",
+    awk=read_script(__name__, "host_addresses.gather.awk"),
 )
 
 _MOST = 256

@@ -5,7 +5,8 @@ from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading
-from bot.probes._text import parse_number, require_keys, require_tools
+from bot.core.visit.scripts import read_script
+from bot.probes._text import parse_number, require_keys
 
 
 class IdentityFacts(Facts):
@@ -43,38 +44,10 @@ GATHER = Gather(
         "/proc/sys/kernel/arch", "/proc/self/status", "/proc/self/statm", "/proc/stat", "/etc/os-release",
     ),
     skips="^(intr|softirq) ",
-    awk=r"""
-function identity(   k, path, word, size, page) {
-  say("hostname=" ROW["/proc/sys/kernel/hostname", 1]); say("kernel=" ROW["/proc/sys/kernel/osrelease", 1])
-  say("boot_id=" ROW["/proc/sys/kernel/random/boot_id", 1])
-  path = "/proc/self/status"
-  for (k = 1; k <= ROWS[path]; k++) if (split(ROW[path, k], word) && word[1] ~ /^(Uid|VmSize):$/) {
-    if (word[1] == "Uid:") say("uid=" word[3]); else size = word[2] * 1024
-  }
-  path = "/proc/stat"
-  for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^(btime [0-9]+$|cpu[0-9])/) say(ROW[path, k])
-  path = "/etc/os-release"
-  for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^(ID|PRETTY_NAME|VERSION_ID)=/) say(ROW[path, k])
-  # the same size in bytes and in pages; it may grow in between
-  if (split(ROW["/proc/self/statm", 1], word) && size > 0 && word[1] > 0)
-    for (page = 4096; page * 1.5 < size / word[1]; ) page *= 2
-  if (page) say("page_size=" page); else ask("page")
-  path = "/proc/sys/kernel/arch" # since Linux 6.1
-  if (ROWS[path]) say("machine=" ROW[path, 1]); else ask("machine")
-}
-""",
+    awk=read_script(__name__, "identity.gather.awk"),
 )  # fmt: skip
 
-SCRIPT = (
-    r"""
-case $PLAN in *page*) echo "page_size=$(getconf PAGESIZE)" ;; esac
-case $PLAN in *machine*) ;; *) exit 0 ;; esac
-"""
-    + require_tools("uname")
-    + r"""
-echo "machine=$(uname -m)"
-"""
-)
+SCRIPT = read_script(__name__, "identity.read_missing.sh")
 
 _KEYS = frozenset({"kernel", "boot_id", "hostname", "machine", "page_size", "uid", "ID", "PRETTY_NAME", "VERSION_ID"})
 _CPU = re.compile(r"cpu\d+ ")

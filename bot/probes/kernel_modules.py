@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Probe, Reading
+from bot.core.visit.scripts import read_script
 from bot.probes._text import require_tools
 
 MODULES = ("vhost_net", "br_netfilter", "tcp_bbr", "sch_fq", "8021q", "bonding")
@@ -10,19 +11,7 @@ STATES = frozenset({"loaded", "builtin", "missing", "disabled", "blocked", "load
 
 # Bit 16 of CapEff is CAP_SYS_MODULE, which containers lack. Some distributions keep their modules elsewhere, so a
 # module is only missing if there is an index without it.
-MODULE_STATE = r"""
-module_state() {
-  read -r release </proc/sys/kernel/osrelease; index=/lib/modules/$release/modules
-  if [ -d "/sys/module/$1" ]; then echo loaded
-  elif grep -sq "/$1[.]ko" "$index.builtin"; then echo builtin
-  elif [ ! -e /proc/modules ] || grep -sqx 1 /proc/sys/kernel/modules_disabled ||
-    ! grep -qE '^CapEff:.*[13579bdf]....$' /proc/self/status; then echo disabled
-  elif [ -r "$index.dep" ] && ! grep -q "^[^:]*/$1[.]ko" "$index.dep"; then echo missing
-  elif grep -rsqE "^[[:blank:]]*install[[:blank:]]+$1[[:blank:]]+[/a-z]*(true|false)" /etc/modprobe.d; then echo blocked
-  else echo loadable
-  fi
-}
-"""
+MODULE_STATE = read_script(__name__, "kernel_modules.module_state.sh")
 """sh: defines `module_state NAME`, which prints one of STATES."""
 
 

@@ -11,6 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling
+from bot.core.visit.scripts import read_script
 from bot.probes._text import (
     get_known_facts,
     measure_seconds,
@@ -90,37 +91,7 @@ GATHER = Gather(
         "/proc/sys/fs/file-nr",
     ),
     skips="^([^M]|M[^e])[A-Za-z_()0-9]*: +[0-9]+( kB)?$",
-    awk=r"""
-function kernel_tables(   i, k, machine, n, path, part) {
-  spaces()
-  machine = ROWS["/proc/sys/net/core/netdev_max_backlog"] > 0
-  say("machine " (machine ? "yes" : ""))
-  path = "/proc/meminfo"
-  for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^MemAvailable:/) say(ROW[path, k])
-  n = machine ? split("net/softnet_stat net/stat/arp_cache net/stat/ndisc_cache sys/fs/file-nr", part, " ") : 0
-  for (i = 1; i <= n; i++) {
-    path = "/proc/" part[i]
-    for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
-  }
-  for (i = 1; i <= SPACES; i++) kernel_tables_conntrack(net(i, "stat/nf_conntrack"))
-}
-function kernel_tables_conntrack(path,   k, i, n, line, word, column, columns, names, row, lost, first) {
-  for (line = 1; line <= ROWS[path]; line++) {
-    n = split(ROW[path, line], word)
-    if (word[1] == "entries") {
-      columns = 1; first = 1; names = path ":entries"
-      for (i = 2; i <= n; i++) if (word[i] ~ /^(invalid|insert_failed|drop|early_drop|clashres|clash_resolve)$/) {
-        column[++columns] = i; names = names " " word[i]
-      }
-      say(names); continue
-    }
-    row = path ":" word[1]; lost = ""
-    for (k = 2; k <= columns; k++) { row = row " " word[column[k]]; lost = lost word[column[k]] }
-    if (first || lost ~ /[1-9a-f]/) say(row)
-    first = 0
-  }
-}
-""",
+    awk=read_script(__name__, "kernel_tables.gather.awk"),
 )  # fmt: skip
 
 _COUNT, _LIMIT = "net.netfilter.nf_conntrack_count", "net.netfilter.nf_conntrack_max"

@@ -8,6 +8,7 @@ of the visit. This happens only for processes with many of them: `socket_fds` sa
 from collections.abc import Sequence
 
 from bot.core.visit.probe import Cost, Facts, Idle, JoinedFacts, ParseError, Probe, Reading, Sampling
+from bot.core.visit.scripts import read_script
 from bot.probes._text import parse_number, require_tools
 
 PAUSE = 3
@@ -31,34 +32,7 @@ class LeftOpenFacts(Facts):
     tell."""
 
 
-SCRIPT = (
-    require_tools("awk", "ls")
-    + f"pause={PAUSE}\n"
-    + r"""
-read -r up rest </proc/uptime
-set -- $(printf '%s\n' "$CARRY" | awk -v up="$up" -v pause=$pause '
-  $1 != "left-open" { next }
-  $2 == "since" { printf "%.2f\n", up - $3 < pause ? pause - up + $3 : 0; next }
-  { for (i = 5; i <= NF; i++) { sub(/:.*/, "", $i); print "/proc/" $3 "/fd/" $i } }')
-[ "$1" = 0.00 ] || sleep "$1" || sleep $pause
-shift
-read -r up rest </proc/uptime
-ls -ln "$@" /dev/null 2>/dev/null | awk -v up="$up" '
-  / -> socket:/ { open[$(NF - 2)] = $NF }
-  END {
-    lines = split(ENVIRON["CARRY"], line, "\n")
-    for (i = 1; i <= lines; i++) {
-      n = split(line[i], word); if (word[1] != "left-open") continue
-      if (word[2] == "since") { printf "seconds %.2f\n", up - word[3]; continue }
-      kept = 0
-      for (k = 5; k <= n; k++) {
-        split(word[k], part, ":"); if (open["/proc/" word[3] "/fd/" part[1]] == "socket:[" part[2] "]") kept++
-      }
-      print word[2], word[3], n - 4, kept, word[4]
-    }
-  }'
-"""
-)
+SCRIPT = require_tools("awk", "ls") + f"pause={PAUSE}\n" + read_script(__name__, "left_open.recheck_sockets.sh")
 
 
 def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> LeftOpenFacts:

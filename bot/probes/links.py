@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling
+from bot.core.visit.scripts import read_script
 from bot.probes._text import FIND_RULE_SAVERS, measure_seconds, parse_number, parse_numbers
 
 _UP, _LOOPBACK, _PROMISCUOUS = 0x1, 0x8, 0x100
@@ -101,95 +102,12 @@ GATHER = Gather(
         f"{_AT}*/tx_queue_len", f"{_AT}*/device/net/*/speed", f"{_AT}*/device/net/*/duplex",
         f"{_AT}*/device/net/*/upper_*/uevent",
     ),
-    awk=r"""
-function links(   at, path, k, n, part, name, where, drivers, masters, told) {
-  at = "/sys/class/net/"
-  for (k = 1; k <= ROWS["/proc/net/dev"]; k++) say("/proc/net/dev:" ROW["/proc/net/dev", k])
-  for (path in ROWS) if (index(path, at) == 1) {
-    n = split(path, part, "/"); name = part[5]; where = part[6]
-    if (where == "master") masters[name] = path
-    else if (part[7] == "uevent") drivers[name] = path
-    else if (where == "device") {
-      if (part[8] != name) continue
-      if (part[9] ~ /^upper_/) {
-        for (k = 1; k <= ROWS[path]; k++)
-          if (ROW[path, k] == "DEVTYPE=vxlan") say(at substr(part[9], 7) "/carried_by:" name)
-        continue
-      }
-      for (k = 9; k <= n; k++) part[9] = k == 9 ? part[9] : part[9] "/" part[k]
-      say(at name "/" part[9] ":" ROW[path, 1])
-    } else for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
-  }
-  for (name in drivers) for (k = 1; k <= ROWS[drivers[name]]; k++)
-    if (ROW[drivers[name], k] ~ /^DRIVER=(hv_netvsc|ena|gve|vmxnet3)$/) told = told " " name
-  if (SAMPLE == 1) {
-    for (name in drivers) links_told(drivers[name], "DRIVER=", at name "/device/driver")
-    for (name in masters) links_told(masters[name], "INTERFACE=", at name "/master")
-    if (links_narrow(at, drivers)) told = told links_clamp()
-  }
-  if (told != "") ask(substr(told, 2))
-}
-function links_narrow(at, drivers,   line, word, path, part, least) { # the way out takes less than what leads to it
-  # the default route is the first row, below the titles
-  if ((getline line <"/proc/net/route") > 0 && (getline line <"/proc/net/route") > 0 && split(line, word) && \
-    word[2] == "00000000" && word[8] == "00000000") least = ROW[at word[1] "/mtu", 1] + 0
-  close("/proc/net/route")
-  if (least) for (path in ROWS) if (path ~ /^\/sys\/class\/net\/[^\/]+\/mtu$/ && ROW[path, 1] + 0 > least) {
-    split(path, part, "/")
-    if (!(part[5] in drivers) && part[5] != "lo") return 1
-  }
-  return 0
-}
-function links_clamp(   got, line, word, tables) {
-  while ((got = (getline line <"/proc/modules")) > 0) {
-    split(line, word)
-    if (word[1] == "xt_TCPMSS" && word[3] > 0) { close("/proc/modules"); say("mss clamped"); return "" }
-    if (word[1] == "nf_tables" && word[3] > 0) tables = " /rules"
-  }
-  close("/proc/modules")
-  if (got < 0) return " /rules" # a kernel without modules: there is none to load
-  if (tables == "") say("mss free")
-  return tables
-}
-function links_told(path, key, link,   k) {
-  for (k = 1; k <= ROWS[path]; k++) if (index(ROW[path, k], key) == 1) {
-    say("l " link " -> " substr(ROW[path, k], length(key) + 1)); return
-  }
-}
-""",
+    awk=read_script(__name__, "links.gather.awk"),
 )  # fmt: skip
 
 # The Hyper-V driver stops and wakes its queues itself. The kernel's watchdog does not notice a lost wake-up there. nft
 # would load nf_tables, so it is only asked where that is in use.
-SCRIPT = (
-    FIND_RULE_SAVERS
-    + r"""
-for name in $PLAN; do
-  if [ "$name" = /rules ]; then
-    find_savers ip; ! command -v nft >/dev/null || modern='nft list ruleset'
-    [ -n "$modern" ] && rules=$($modern) || continue
-    [ -z "$legacy" ] || rules=$rules$($legacy) || continue
-    case $rules in *" maxseg size set "* | *'"TCPMSS"'* | *" TCPMSS "*) echo "mss clamped" ;; *) echo "mss free" ;; esac
-    continue
-  fi
-  command -v ethtool >/dev/null || continue
-  at=/sys/class/net/$name/statistics
-  ethtool -S "$name" | {
-    short=
-    while read -r key value; do
-      case $key in
-        stop_queue: | wake_queue: | tx_no_space: | tx_busy: | vf_tx_dropped: | tx_queue_*_packets: | *_allowance_*:)
-          printf '%s/%s%s\n' "$at" "$key" "$value" ;;
-        rx_no_buffers_posted\[* | rx_queue_drop_cnt\[*) short=$(( ${short:-0} + value )) ;;
-        pkts) case $value in "rx OOB: "*) short=$(( ${short:-0} + ${value##* } )) ;; esac ;;
-      esac
-    done
-    [ -z "$short" ] || printf '%s/rx_out_of_buffers:%s\n' "$at" "$short"
-  }
-done
-:
-"""
-)
+SCRIPT = FIND_RULE_SAVERS + read_script(__name__, "links.read_driver_counters.sh")
 
 _TABLE = "/proc/net/dev:"
 _CLAMP = {"mss clamped": True, "mss free": False}

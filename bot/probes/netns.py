@@ -13,12 +13,12 @@ from pydantic import Field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import DENIED, Cost, Facts, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Scope
+from bot.core.visit.scripts import read_script
 from bot.core.visit.shell import MAX_NETNS
 from bot.probes._cgroup import Membership, parse_cgroup, parse_mountinfo
 from bot.probes._text import (
     STAT_LINES,
     get_known_facts,
-    list_namespace_files,
     parse_number,
     parse_process_lines,
     parse_process_stat,
@@ -80,32 +80,7 @@ class NetnsFacts(PartialFacts):
 
 # The namespace of some processes cannot be read. `hidden` lists those of them that exist but have no readable stat
 # file.
-SCRIPT = (
-    require_tools("grep", "ls")
-    + f"stat='{STAT_LINES}'\n"
-    + r"""
-hidden=
-for pid in $NETNS_UNREAD; do
-  [ -r "/proc/$pid/stat" ] || [ ! -d "/proc/$pid" ] || hidden="$hidden $pid"
-done
-printf 'total %s own %s %s\nunread %s%s\n' "$NETNS_TOTAL" "$NETNS_SELF" "$NETNS_NAMELESS" \
-  "$NETNS_UNREAD" "${hidden:+ hidden$hidden}"
-"""
-    + "printf '%s\\n' \"$NETNS\" ''\n"
-    + list_namespace_files("../stat", "../cgroup", "../mountinfo").replace("net/../", "")
-    + r"""
-for pid in $NETNS_UNREAD; do files="$files /proc/$pid/stat"; done
-etc='[/-](containers|sandboxes)/[0-9a-f]{64}/[^ ]* /etc/(host|resolv)|/pods/[0-9a-f-]{36}/etc-hosts /etc/hosts'
-veil='^[0-9]+ [^ ]+ [^ ]+ [^ ]+ /proc(/[0-9]+ | .*[ ,]hidepid=)'
-grep -sHE "$stat|^[0-9]*:[^:]*:| - nsfs |$etc|$veil|^CapEff:" $files /proc/1/stat /proc/self/mountinfo \
-  /proc/self/status
-echo
-[ ! -d /var/log/containers ] || ls -1 /var/log/containers
-echo
-[ ! -d /var/log/pods ] || ls -1 /var/log/pods
-:
-"""
-)
+SCRIPT = require_tools("grep", "ls") + f"stat='{STAT_LINES}'\n" + read_script(__name__, "netns.identify.sh")
 
 _CONTAINER_LOG = re.compile(r"([a-z0-9.-]{1,253})_([a-z0-9-]{1,63})_([a-z0-9-]{1,63})-([0-9a-f]{64})\.log")
 _POD_DIRECTORY = re.compile(r"([a-z0-9-]{1,63})_([a-z0-9.-]{1,253})_([0-9a-f-]{32,36})")

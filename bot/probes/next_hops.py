@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Sampling, Scope
+from bot.core.visit.scripts import read_script
 from bot.probes._text import (
     BARRED,
     FIND_IP,
@@ -60,70 +61,10 @@ class NextHopsFacts(PartialFacts):
 # those of all, so elsewhere it is read only if an "unreachable" message was ever sent there.
 GATHER = Gather(
     ("net/snmp", "net/snmp6"),
-    awk=r"""
-function next_hops(   i, k, word, watched, before, four, six) {
-  spaces()
-  for (k = 1; k <= LINES; k++) {
-    split(CARRIED[k], word)
-    if (word[1] == "unresolved") { watched = 1; before[word[2], word[3]] = 1 }
-    if (word[1] == "unreached") before[word[2]] = word[3]
-  }
-  if (SAMPLE == 1) carry("unresolved")
-  for (i = 1; i <= SPACES; i++) {
-    four = i == OWN || counter(net(i, "snmp"), "Icmp", "OutDestUnreachs") > 0 ? next_hops_four(i, before, watched) : ""
-    six = counter6(net(i, "snmp6"), "Icmp6OutDestUnreachs") + 0
-    if (SAMPLE == 1) { if (six > 0) carry("unreached " ID[i] " " six); continue }
-    six = six > (i == OWN ? 0 : before[ID[i]] + 0)
-    if (four != "" || six) ask(ID[i] " " PID[i] " " (four == "" ? "-" : four) " " (six ? "yes" : "-"))
-  }
-}
-function next_hops_four(i, before, watched,   path, line, word, n, found) { # those unresolved in both looks
-  path = net(i, "arp")
-  while ((getline line <path) > 0) {
-    split(line, word)
-    if (word[3] != "0x0" || n++ >= 100) continue
-    if (SAMPLE == 1) carry("unresolved " ID[i] " " word[1])
-    else if (!watched || (ID[i], word[1]) in before) found = found "," word[1]
-  }
-  close(path)
-  return substr(found, 2)
-}
-""",
+    awk=read_script(__name__, "next_hops.gather.awk"),
 )
 
-SCRIPT = (
-    FIND_IP
-    + require_tools("awk", "head")
-    + BARRED
-    + r"""
-hops() { # family, addresses (all without any); a router's tables are read in part
-  said=$($enter $ip -s "-$1" neigh show nud failed nud incomplete 2>/dev/null) ||
-    said=$($enter $ip "-$1" neigh show) || return
-  [ -n "$said" ] || return 0
-  { printf '%s\n' "$said"; echo; $enter $ip -o "-$1" route show table all | head -n 20000; } |
-    awk -v family="$1" -v wanted="$2" '
-      BEGIN { n = split(wanted, word, ","); for (i = 1; i <= n; i++) asked[word[i]] = 1 }
-      !NF { routes = 1; next }
-      !routes { if ($NF ~ /^(FAILED|INCOMPLETE)$/ && (!n || $1 in asked)) hop[$1 " " $3] = $0; next }
-      {
-        for (i = 1; i < NF; i++) if ($i == "via") {
-          at = $(i + 1) ~ /^inet6?$/ ? i + 2 : i + 1; to = $at " " $(at + 2)
-          if (to in hop && told[to]++ < 5) print "route " to " " $0
-        }
-      }
-      END { for (to in told) print "hop " family " " hop[to] }'
-}
-set -- $PLAN
-while [ $# -ge 4 ]; do
-  echo "in $1"
-  enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
-  [ "$3" = - ] || hops 4 "$3" || barred "$1" "$2" || exit 1
-  [ "$4" = - ] || hops 6 '' || barred "$1" "$2" || exit 1
-  shift 4
-done
-:
-"""
-)
+SCRIPT = FIND_IP + require_tools("awk", "head") + BARRED + read_script(__name__, "next_hops.find_routes.sh")
 
 _EXPECTED = "a next hop or a route"
 _ROUTE = re.compile(r"route (\S{2,50} \S{1,60}) (.{1,4000})")

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling
+from bot.core.visit.scripts import read_script
 from bot.probes.links import COUNTERS
 
 _AT = "/sys/class/net/"
@@ -46,66 +47,11 @@ class NicsFacts(Facts):
 GATHER = Gather(
     ("/proc/net/dev", "/proc/net/softnet_stat", *COUNTERS, f"{_AT}*/device/uevent"),
     first=(f"{_AT}*/device/net/*/speed", f"{_AT}*/device/net/*/duplex", f"{_AT}*/carrier"),
-    awk=r"""
-function nics(   k, n, path, part, name, cards, lost, queues, word, watched, before, slow) {
-  for (path in ROWS) if (path ~ /^\/sys\/class\/net\/[^\/]+\/device\/uevent$/ && split(path, part, "/"))
-    for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^DRIVER=/) cards[part[5]] = substr(ROW[path, k], 8)
-  for (k = 1; k <= ROWS["/proc/net/dev"]; k++) {
-    n = ROW["/proc/net/dev", k]; sub(/:/, " ", n); split(n, word)
-    if (word[1] in cards) lost[word[1]] = word[5] + word[6]
-  }
-  path = "/proc/net/softnet_stat"
-  for (k = 1; k <= ROWS[path]; k++)
-    if (split(ROW[path, k], word)) queues += nics_hexadecimal(word[2]) + nics_hexadecimal(word[3])
-  if (SAMPLE == 1) {
-    carry("nic all " queues + 0)
-    for (name in cards) if (lost[name] || nics_slow(name, cards[name])) {
-      carry("nic " name " " lost[name] + 0 " " nics_slow(name, cards[name]))
-    }
-    return
-  }
-  for (k = 1; k <= LINES; k++) if (split(CARRIED[k], word) && word[1] == "nic") {
-    watched = 1; before[word[2]] = word[3]; slow[word[2]] = word[4]
-  }
-  for (name in cards)
-    if (!watched || slow[name] || lost[name] - before[name] >= FEW || queues - before["all"] >= FEW) ask(name)
-}
-function nics_slow(name, driver,   at, speed) { # whether its driver usually drives more
-  at = "/sys/class/net/" name
-  if (ROW[at "/carrier", 1] != 1) return 0
-  at = at "/device/net/" name; speed = ROW[at "/speed", 1] + 0
-  if (ROW[at "/duplex", 1] == "half" || speed > 0 && speed <= 100) return 1
-  return speed == 1000 && driver ~ /^(ixgbe|i40e|ice|mlx[45]_core|bnx2x|bnxt_en|qede|cxgb4|sfc|be2net|atlantic)$/
-}
-function nics_hexadecimal(text,   k, value) {
-  if (text !~ /[^0]/) return 0
-  for (k = 1; k <= length(text); k++) value = 16 * value + index("123456789abcdef", substr(text, k, 1))
-  return value
-}
-""".replace("FEW", str(FEW)),
+    awk=read_script(__name__, "nics.gather.awk").replace("FEW", str(FEW)),
 )
 
 # Interrupts belong to the PCI device: that is the parent of a virtio device.
-SCRIPT = r"""
-for name in $PLAN; do
-  at=/sys/class/net/$name
-  echo "nic $name"
-  if command -v ethtool >/dev/null; then ethtool -g "$name" | head -n 30; ethtool "$name" | head -n 400; fi
-  for dir in $at/device/msi_irqs $at/device/../msi_irqs; do [ ! -d "$dir" ] || break; done
-  n=0
-  for irq in "$dir"/*; do
-    for file in effective_affinity_list smp_affinity_list; do
-      cpus=; read -r cpus <"/proc/irq/${irq##*/}/$file" && [ -n "$cpus" ] && { echo "irq $cpus"; break; }
-    done
-    n=$(( n + 1 )); [ $n -lt 256 ] || break
-  done
-  for file in $at/queues/rx-*/rps_cpus; do
-    read -r cpus <"$file" || continue
-    case $cpus in *[!0,]*) echo "rps $cpus"; break ;; esac
-  done
-done
-:
-"""
+SCRIPT = read_script(__name__, "nics.read_settings.sh")
 
 _MODE = re.compile(r"\b(\d{2,7})base\w{1,20}/(?:Full|Half)")
 _FIELD = re.compile(r"\s*([A-Za-z][\w ()-]{0,60}):\s*(.{0,400})")

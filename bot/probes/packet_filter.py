@@ -17,6 +17,7 @@ from dataclasses import dataclass, field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling
+from bot.core.visit.scripts import read_script
 from bot.probes._filter_rules import PRINT_RULES, READ_RULES
 from bot.probes._text import (
     FIND_IP,
@@ -92,110 +93,16 @@ GATHER = Gather(
         "net/snmp", "net/netstat", "/proc/net/ip_tables_names", "/proc/net/ip6_tables_names",
         "/sys/module/nf_tables/refcnt",
     ),
-    awk=r"""
-function packet_filter(   k, word, tools, path, lost, unsent, line, before, user) {
-  tools = (ROWS["/proc/net/ip_tables_names"] ? " ip" : "") (ROWS["/proc/net/ip6_tables_names"] ? " ip6" : "")
-  if (ROWS["/sys/module/nf_tables/refcnt"] || (getline line <"/proc/modules") < 0) tools = tools " nft"
-  close("/proc/modules")
-  # only root is told which tables there are; what was lost everybody may see
-  while ((getline line <"/proc/self/status") > 0) if (line ~ /^Uid:/ && split(line, word)) user = word[3]
-  close("/proc/self/status"); if (user + 0) tools = " closed"
-  for (k = 0; (getline line <"/proc/net/ip_vs") > 0 && k < 4; k++) ;
-  close("/proc/net/ip_vs")
-  if (!OWN || tools == "" || k > 3) { say("lost 0 0"); return }
-  path = net(OWN, "snmp")
-  lost = packet_filter_sum(path, "Ip", "InReceives ReasmOKs") - packet_filter_sum(path, "Ip", \
-    "InDelivers ForwDatagrams InHdrErrors InAddrErrors InUnknownProtos InDiscards ReasmReqds")
-  unsent = counter(path, "Ip", "OutTransmits")
-  if (unsent != "") unsent = packet_filter_sum(path, "Ip", "OutRequests ForwDatagrams") - unsent
-  path = net(OWN, "netstat")
-  lost -= packet_filter_sum(path, "IpExt", "InNoRoutes InTruncatedPkts")
-  lost -= counter(path, "TcpExt", "IPReversePathFilter")
-  if (SAMPLE == 1) { carry("undelivered " lost " " unsent + 0); return }
-  for (k = 1; k <= LINES && !before; k++) before = split(CARRIED[k], word) == 3 && word[1] == "undelivered"
-  lost = before ? packet_filter_more(lost - word[2]) + packet_filter_more(unsent - word[3]) : 0
-  say("lost " lost " " (before ? packet_filter_more(unsent - word[3]) : 0))
-  if (lost < 2) return
-  ask(substr(tools, 2))
-  for (k = 1; k <= SPACES; k++) if (k != OWN) ask("guest " ID[k] " " PID[k])
-}
-function packet_filter_sum(path, group, names,   n, word, total) {
-  for (n = split(names, word, " "); n; n--) total += counter(path, group, word[n])
-  return total
-}
-function packet_filter_more(n) { return n > 0 ? n : 0 }
-""",
+    awk=read_script(__name__, "packet_filter.gather.awk"),
 )  # fmt: skip
 
 # nft lists the rules of iptables, too, but not the counters of their policies.
 SCRIPT = (
     FIND_IP
     + require_tools("awk", "readlink")
-    + r"""
-kinds=' ' guests= within= families=; set -- $PLAN
-[ "${1-}" != closed ] || { echo 'failed the packet filter'; exit 0; }
-while [ $# -gt 0 ]; do
-  case $1 in guest) guests="$guests$2 $3 "; shift 3 ;; *) kinds="$kinds$1 "; shift ;; esac
-done
-"""
-    + PRINT_RULES
-    + r"""
-{ read -r began rest </proc/uptime; dump; sleep 1.5 || sleep 2
-  echo again; read -r ended rest </proc/uptime; dump; echo "between $began $ended"; } 2>/dev/null | awk '
-  function deny(count, text,   key) {
-    if (count == "-" && text ~ /ct state invalid/) return # it hits the odd packet of a connection that ended
-    key = tool "\t" table "\t" chain "\t" text; key = key "\t" seen[pass, key]++
-    if (!pass) { before[key] = count; return }
-    if (count != "-") { if (!(key in before) || count <= before[key]) return; count -= before[key] }
-    found[++n] = count; at[n] = tool SUBSEP table SUBSEP chain; rule[n] = text
-  }
-"""
-    + READ_RULES
-    + r"""
-  END {
-    print "seconds " seconds; if (answers) print "answers"
-    for (k = 1; k <= n; k++) {
-      split(at[k], part, SUBSEP)
-      print "deny\t" found[k] "\t" part[1] "\t" part[2] "\t" part[3] "\t" hooks(at[k], 0) "\t" rule[k]
-    }
-  }'
-$ip -o -4 addr show
-# connections that wait for an answer, and whether they are in the host's table; a large one takes long to read
-count=$(cat /proc/sys/net/netfilter/nf_conntrack_count 2>/dev/null) || exit 0
-[ -n "$guests" ] && [ $count -gt 0 ] && [ $count -le 50000 ] && [ -r /proc/net/nf_conntrack ] || exit 0
-awk -v guests="$guests" '
-  function number(hex,   k, n) {
-    for (k = 1; k <= length(hex); k++) n = 16 * n + index("123456789ABCDEF", substr(hex, k, 1))
-    return n
-  }
-  function address(hex,   k, out) {
-    for (k = 7; k > 0; k -= 2) out = out "." number(substr(hex, k, 2))
-    return substr(out, 2)
-  }
-  function look(inode, file, kind, state,   line, word, from, to) {
-    while ((getline line <file) > 0 && flows < 1000) {
-      gsub(/ 0000000000000000FFFF0000/, " ", line); split(line, word)
-      if (word[4] != state || index(word[3], ":") != 9 || word[3] ~ /^0+:/) continue
-      split(word[2], from, ":"); split(word[3], to, ":"); flows++
-      at[kind " src=" address(from[1]) " dst=" address(to[1]) " sport=" number(from[2]) " dport=" number(to[2])] = inode
-    }
-    close(file)
-  }
-  BEGIN {
-    n = split(guests, guest, " ")
-    for (k = 1; k < n; k += 2) for (six = 0; six < 2; six++) {
-      look(guest[k], "/proc/" guest[k + 1] "/net/tcp" (six ? "6" : ""), "tcp", "02")
-      look(guest[k], "/proc/" guest[k + 1] "/net/udp" (six ? "6" : ""), "udp", "01")
-    }
-    while ((getline line <"/proc/net/nf_conntrack") > 0) {
-      tracked = 1; split(line, word)
-      if (match(line, /src=[^ ]+ dst=[^ ]+ sport=[0-9]+ dport=[0-9]+/))
-        delete at[word[3] " " substr(line, RSTART, RLENGTH)]
-    }
-    if (tracked) print "tracked"
-    if (tracked) for (flow in at) print "stopped " at[flow] " " flow
-  }'
-"""
+    + read_script(__name__, "packet_filter.compare_rules.sh")
+    .replace("@PRINT_RULES@", PRINT_RULES)
+    .replace("@READ_RULES@", READ_RULES)
 )
 
 _DENIAL = re.compile(

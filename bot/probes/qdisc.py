@@ -14,6 +14,7 @@ from pydantic import Field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling, Scope
+from bot.core.visit.scripts import read_script
 from bot.probes._text import get_known_facts, measure_seconds, parse_number, require_evidence, split_by_namespace
 from bot.probes.links import Link, LinksFacts
 from bot.probes.netns import NetnsFacts
@@ -84,29 +85,7 @@ class QdiscFacts(Facts):
     container, which cannot read it."""
 
 
-SCRIPT = r"""
-# by its path: a busybox sh may have a tc of its own, which tells no statistics
-for tc in /usr/sbin/tc /sbin/tc /usr/bin/tc /bin/tc; do [ ! -x $tc ] || break; done
-[ -x $tc ] || { echo "tc: not found" >&2; exit 127; }
-nl='
-'
-far=
-case $CARRY in *adrift*)
-  set -f; IFS=$nl
-  for line in $CARRY; do case $line in "adrift "*) far="$far ${line#adrift }" ;; esac; done
-  set +f; unset IFS ;;
-esac
-echo "in $NETNS_SELF"
-$tc -s qdisc show || exit
-f=/proc/sys/net/core/default_qdisc
-[ ! -r $f ] || { read -r kind <$f; echo "default_qdisc $kind"; }
-set -- $far
-while [ $# -ge 2 ]; do
-  [ "$1" = "$NETNS_SELF" ] || ! rows=$(nsenter -t "$2" -n $tc -s qdisc show) || printf 'in %s\n%s\n' "$1" "$rows"
-  shift 2
-done
-:
-"""
+SCRIPT = read_script(__name__, "qdisc.show.sh")
 
 _HEAD = re.compile(
     r"qdisc (?P<kind>[\w-]{1,32}) (?P<handle>[0-9a-f]{1,8}:)(?: \[\w{1,20}\])? dev (?P<device>\S{1,60}) "

@@ -22,6 +22,7 @@ from pydantic import Field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading
+from bot.core.visit.scripts import read_script
 from bot.probes._text import parse_number
 
 
@@ -76,60 +77,7 @@ class ResolverFacts(Facts):
     """Resolver options, for example "ndots:5", "timeout:2" or "rotate"."""
 
 
-_ASK = r"""
-question() { # a name, and its type: puts the packet into $packet, as a format of printf
-  packet='nd\1\0\0\1\0\0\0\0\0\0'; rest=${1:+$1.}
-  while [ -n "$rest" ]; do
-    part=${rest%%.*}; rest=${rest#*.}; printf -v size '\\x%02x' "${#part}"; packet=$packet$size$part
-  done
-  packet="$packet\\0\\0\\$2\\0\\1"
-}
-hear() { timeout 1 od -An -v -tx1 -N12 <&5 2>&1; }
-now() { read -r up rest </proc/uptime; now=$(( ${up%.*} * 100 + 10#${up#*.} )); }
-ask() {
-  { exec 5<>"/dev/udp/$1/53"; } 2>/dev/null || { echo "asked $1 unreachable"; return; }
-  question "$new.example.com" 1; now; began=$now; result=silent
-  for try in 1 2 3; do
-    printf "$packet" >&5; said=$(hear); now
-    case $said in
-      *[Rr]efused*) result=refused; break ;;
-      *host*|*[Uu]nreachable*) result=unreachable; break ;;
-      ' 6e 64 '*) set -- "$1" $said; result="answered $(( (now - began) * 10 )) $try $5"; break ;;
-    esac
-    [ $try != 1 ] || else_ask "$1" &
-  done 2>/dev/null
-  case $result in answered*[25]) else_ask "$1" ;; esac
-  wait; echo "asked $1 $result"
-}
-else_ask() {
-  also cached "$1" '' 2 &
-  [ -z "$own" ] || also own "$1" "$new.$own" 1 &
-  wait
-}
-also() {
-  { exec 5<>"/dev/udp/$2/53"; } 2>/dev/null || return
-  question "$3" "$4"
-  for try in 1 2; do
-    printf "$packet" >&5; said=$(hear)
-    case $said in ' 6e 64 '*) set -- "$1" "$2" $said; echo "$1 $2 $6"; return ;; esac
-  done 2>/dev/null
-}
-behind() { # the shell itself reads the first byte: no process for servers that are well
-  result=silent; question "$new.example.com" 1
-  { exec 5<>"/dev/udp/$1/53"; } 2>/dev/null && for try in 1 2 3; do
-    printf "$packet" >&5; read -r -t 1 -n 1 -u 5 said && { result=answered; break; }
-  done 2>/dev/null
-  echo "behind $1 $result"
-}
-own=; read -r new </proc/sys/kernel/random/uuid; new=netdiag-${new%%-*}
-for server in "$@"; do
-  case $server in own=*) own=${server#*=} ;; esac
-done
-for server in "$@"; do
-  case $server in own=*) ;; behind=*) behind "${server#*=}" & ;; *) ask "$server" & ;; esac
-done
-wait
-"""
+_ASK = read_script(__name__, "resolver.query_with_bash.sh")
 
 _BEHIND = (
     "/run/systemd/resolve/resolv.conf", "/run/NetworkManager/no-stub-resolv.conf", "/run/dnsmasq/resolv.conf",
@@ -141,98 +89,11 @@ _BEHIND = (
 GATHER = Gather(
     ("/etc/resolv.conf", *_BEHIND),
     skips=r"^[[:blank:]]*(#|//|(address|local|server|rev-server|host-record|cname|dhcp-[a-z-]+)=/)",
-    awk=r"""
-function resolver(   k, path, word, told, n, stub, own, named, more) {
-  path = "/etc/resolv.conf"
-  if (!ROWS[path]) { ask("look"); return }
-  say("conf")
-  for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^[ \t]*(nameserver|search|domain|options)[ \t]/) {
-    say(ROW[path, k]); split(ROW[path, k], word)
-    if (word[1] == "nameserver") named = 1; else more = 1
-    if (word[1] == "search" || word[1] == "domain") own = word[2]
-    if (word[1] == "nameserver" && word[2] ~ /^[0-9A-Fa-f:.]+(%[A-Za-z0-9_.-]+)?$/ && !(word[2] in told) && n < 3) {
-      ask(word[2]); told[word[2]] = 1; n++
-      if (word[2] ~ /^127\.|^::1$/) stub = 1
-    }
-  }
-  if (more && !named) { ask("127.0.0.1"); n++ }
-  sub(/\.$/, "", own)
-  if (n && own ~ /^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)+$/ && own !~ /\.local$/ && length(own) < 200) ask("own=" own)
-  if (stub) resolver_behind()
-  say("---")
-}
-function resolver_behind(   path, k, i, n, line, word, inside, told) {
-  for (path in ROWS) if (path ~ /^\/run\/.*resolv\.conf$|^\/etc\/(dnsmasq|unbound|bind|named)/)
-    for (k = 1 + (inside = 0); k <= ROWS[path]; k++) {
-      line = ROW[path, k]; inside = inside || line ~ /^[ \t]*forwarders[ \t{]/
-      if (!inside && line !~ /^[ \t]*(nameserver[ \t]|server=|forward-addr:)/) continue
-      sub(/^[ \t]*(nameserver|server=|forward-addr:|forwarders)/, "", line)
-      n = split(line, word, /[ \t{};]+/)
-      for (i = 1; i <= n; i++) {
-        sub(/[#@]53$/, "", word[i])
-        if (word[i] !~ /^[0-9A-Fa-f:]*[.:][0-9A-Fa-f:.]+$/ || word[i] ~ /^127\.|^::1$/ || word[i] in told) continue
-        if (told[""]++ < 3) ask("behind=" word[i])
-        told[word[i]] = 1
-      }
-      if (line ~ /}/) inside = 0
-    }
-}
-""",
+    awk=read_script(__name__, "resolver.gather.awk"),
 )
 
 # `nd` (6e 64) is the id of the query. A socket may report a refusal only at the next try, which is soon enough.
-SCRIPT = (
-    r"""
-servers=$PLAN
-case $servers in *look*)
-  conf=/etc/resolv.conf
-  [ -e $conf ] || [ -L $conf ] || { echo 'conf absent'; exit 0; }
-  [ ! -d $conf ] || { echo "$conf: is a directory" >&2; exit 1; }
-  [ ! -e $conf ] || true <$conf || exit 1
-  printf 'conf\n---\n'
-  [ ! -e $conf ] || grep -qiE '^[#;].*(generated|created) by' $conf || exit 0
-  servers=127.0.0.1 ;;
-esac
-if command -v bash >/dev/null && command -v od >/dev/null && command -v timeout >/dev/null; then
-  bash -c '"""
-    + _ASK.replace("'", "'\\''")
-    + r"""' bash $servers
-elif command -v nslookup >/dev/null; then
-  read -r new </proc/sys/kernel/random/uuid; new=netdiag-${new%%-*}
-  own=; case $servers in *own=*) own=${servers##*own=}; own=${own%%[!A-Za-z0-9_.-]*} ;; esac
-  code_of() { # of the answer, as in its packet; empty without one
-    case $1 in
-      *'timed out'*|*'no servers could'*|*[Rr]efused*|*nreachable*|'') ;;
-      *SERVFAIL*) echo 82 ;; *REFUSED*) echo 85 ;; *NXDOMAIN*|*"can't "*) echo 83 ;; *) echo 80 ;;
-    esac
-  }
-  also() { code=$(code_of "$(timeout 2 nslookup $4 "$3" "$2" 2>&1)"); [ -z "$code" ] || echo "$1 $2 $code"; }
-  for server in $servers; do
-    case $server in own=*) continue ;; esac
-    {
-      read -r up rest </proc/uptime; began=$(( ${up%.*} * 100 + 1${up#*.} - 100 ))
-      said=$(timeout 3 nslookup "$new.example.com" "${server#behind=}" 2>&1); code=$(code_of "$said")
-      read -r up rest </proc/uptime; took=$(( (${up%.*} * 100 + 1${up#*.} - 100 - began) * 10 ))
-      case $server,$code,$said in
-        behind=*,,*) echo "behind ${server#*=} silent" ;;
-        behind=*) echo "behind ${server#*=} answered" ;;
-        *,,*[Rr]efused*) echo "asked $server refused" ;;
-        *,,*nreachable*) echo "asked $server unreachable" ;;
-        *,,*) echo "asked $server silent" ;;
-        *) echo "asked $server answered $took 1 $code" ;;
-      esac
-      case $server,$code in behind=*) ;; *,|*,82|*,85)
-        also cached "$server" . -type=ns
-        [ -z "$own" ] || also own "$server" "$new.$own" ;;
-      esac
-    } &
-  done
-  wait
-else echo 'no tool'
-fi
-:
-"""
-)
+SCRIPT = read_script(__name__, "resolver.query_servers.sh").replace("@ASK@", _ASK.replace("'", "'\\''"))
 
 _SERVER = re.compile(r"[0-9A-Fa-f:.]{2,50}(?:%[A-Za-z0-9_.-]{1,32})?")
 _ASKED = re.compile(r"asked (\S{2,90}) (silent|refused|unreachable|answered (\d{1,6}) ([1-3]) ([0-9a-f]{2}|-))")

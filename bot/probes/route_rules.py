@@ -10,7 +10,8 @@ from ipaddress import IPv4Address, IPv4Network
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading
-from bot.probes._text import FIND_IP, parse_address_row, parse_number, require_tools
+from bot.core.visit.scripts import read_script
+from bot.probes._text import FIND_IP, parse_address_row, parse_number
 
 SHOWN = 200
 BUILT_IN = ("local", "main", "default")
@@ -42,39 +43,10 @@ class RouteRulesFacts(Facts):
 
 GATHER = Gather(
     (),
-    awk=r"""
-function route_rules(   path, line, word, first, n) {
-  path = "/proc/net/route"
-  while (n++ < 500 && (getline line <path) > 0) {
-    split(line, word)
-    if (word[1] == "Iface" || word[1] == "*" || word[1] == "lo") continue
-    if (first == "") first = word[1]
-    if (word[1] != first) { close(path); ask("rules"); return }
-  }
-  close(path); say("one network")
-}
-""",
+    awk=read_script(__name__, "route_rules.gather.awk"),
 )
 
-SCRIPT = (
-    FIND_IP
-    + r"""
-rules=$($ip -4 rule show) || exit
-printf '%s\n' "$rules"
-nl='
-'
-case $rules in *"$nl"*"$nl"*"$nl"*) ;; *) exit 0 ;; esac
-"""
-    + require_tools("awk", "head")
-    + r"""
-echo
-$ip -o -4 route show table all | head -n 20000 | awk '
-  { table = "main"; for (i = 1; i < NF; i++) if ($i == "table") table = $(i + 1); routes[table]++ }
-  END { for (table in routes) print table, routes[table] }'
-echo
-$ip -o -4 addr show
-"""
-)
+SCRIPT = FIND_IP + read_script(__name__, "route_rules.show.sh")
 
 _RULE = re.compile(r"(\d{1,10}):\s+(?:not )?(\S.{0,300}?)(?: lookup (\S{1,60}))?(?: (?:suppress_|proto ).{0,100})?\s*")
 _TABLE = re.compile(r"(\S{1,60}) (\d{1,9})")

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Scope
+from bot.core.visit.scripts import read_script
 from bot.probes._text import parse_number, parse_process_lines, require_evidence, split_netns
 
 
@@ -51,34 +52,7 @@ class RoutesFacts(Facts):
 # two namespaces with a gateway are carried for `forwarding`.
 GATHER = Gather(
     (),
-    awk=r"""
-function routes(   i, gateways) {
-  spaces()
-  for (i = 1; i <= SPACES; i++) {
-    if (routes_four(net(i, "route")) && gateways++ < 2) carry("gateway " ID[i])
-    routes_six(net(i, "ipv6_route"))
-  }
-}
-function routes_four(path,   got, line, word, told, gateway) {
-  while ((got = (getline line <path)) > 0) {
-    split(line, word)
-    if (word[1] == "Iface") continue
-    if (word[2] == "00000000" && word[3] != "00000000") gateway = 1
-    if (word[2] == "00000000" && word[8] == "00000000" || word[4] ~ /^0[2367ABEFabef]..$/) {
-      say(path ":" word[1] " " word[2] " " word[3] " " word[4] " " word[7] " " word[8] " " word[9])
-    } else if (!(word[1] in told)) say(path ":" word[1])
-    told[word[1]] = 1
-  }
-  close(path)
-  if (!got) say(path ":Iface")
-  return gateway
-}
-function routes_six(path,   line, word) {
-  while ((getline line <path) > 0) if (line ~ /^0+ 00 / && split(line, word) && word[10] != "lo")
-    say(path ":" word[10] " " word[5] " " word[6] " " word[9])
-  close(path)
-}
-""",
+    awk=read_script(__name__, "routes.gather.awk"),
 )
 
 _REJECT = 0x0200

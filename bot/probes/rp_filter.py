@@ -9,6 +9,7 @@ from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Scope
+from bot.core.visit.scripts import read_script
 from bot.probes._text import require_evidence, require_tools, split_by_namespace
 
 STRICT = 1
@@ -37,30 +38,10 @@ class RpFilterFacts(Facts):
 
 GATHER = Gather(
     ("net/netstat", "/proc/sys/net/ipv4/conf/*/rp_filter"),
-    awk=r"""
-function rp_filter(   i, path, part) {
-  if (OWN) say("in " ID[OWN])
-  for (path in ROWS) if (OWN && path ~ /^\/proc\/sys\/net\/ipv4\/conf\/[^\/]+\/rp_filter$/) {
-    split(path, part, "/"); say(part[7] "/rp_filter:" ROW[path, 1])
-  }
-  for (i = 1; i <= SPACES; i++)
-    if (i != OWN && counter(net(i, "netstat"), "TcpExt", "IPReversePathFilter") > 0) ask(ID[i] " " PID[i])
-}
-""",
+    awk=read_script(__name__, "rp_filter.gather.awk"),
 )
 
-SCRIPT = (
-    require_tools("grep")
-    + r"""
-set -- $PLAN
-while [ $# -ge 2 ]; do
-  echo "in $1"
-  nsenter -t "$2" -n sh -c 'cd /proc/sys/net/ipv4/conf && grep -sH "" */rp_filter'
-  shift 2
-done
-:
-"""
-)
+SCRIPT = require_tools("grep") + read_script(__name__, "rp_filter.read_namespaces.sh")
 
 _EXPECTED = "INTERFACE/rp_filter:VALUE in a namespace"
 _ROW = re.compile(r"([^/]{1,64})/rp_filter:(\d{1,3})")

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, ParseError, Probe, Reading
+from bot.core.visit.scripts import read_script
 from bot.probes._text import require_tools
 from bot.probes.sysctl_net import KEYS
 
@@ -65,30 +66,7 @@ _NAMES = "|".join(sorted({key.rpartition(".")[2] for key in KEYS}))
 SCRIPT = (
     require_tools("grep", "readlink")
     + f"names='{_NAMES}' directories='{' '.join(DIRECTORIES)}' modules='{' '.join(MODULES.values())}'\n"
-    + r"""
-show() { # role, file
-  [ -e "$2" ] && [ ! -d "$2" ] || return 0
-  [ -r "$2" ] || { echo "$2: permission denied" >&2; exit 1; }
-  printf '%s %s\n' "$1" "$2"
-  [ ! -L "$2" ] || printf 'target %s\n' "$(readlink -f "$2")"
-  [ ! -f "$2" ] || { echo "lines $(grep -ac . "$2")"; grep -anE "^[^#;=]*($names|[*?[])" "$2"; }
-}
-for directory in $directories; do for file in "$directory"/*.conf; do show drop-in "$file"; done; done
-show conf /etc/sysctl.conf
-"""
-    + r"""
-if grep -sqiE "^ENABLED=[\"']?yes" /etc/ufw/ufw.conf; then
-  file=$(grep -s '^IPT_SYSCTL=' /etc/default/ufw); file=${file##*IPT_SYSCTL=}; file=${file#[\"\']}
-  show ufw "${file%%[\"\' ]*}"
-fi
-for module in $modules; do
-  [ ! -e "/sys/module/$module/initstate" ] || grep -sqE "^[[:space:]]*$module(_ipv4)?([[:space:]]|\$)" /etc/modules \
-    /etc/modules-load.d/*.conf /usr/lib/modules-load.d/*.conf || echo "late $module"
-done
-[ ! -d /run/systemd/system ] || echo systemd
-[ ! -w /etc/sysctl.d ] || echo writable
-echo end
-"""
+    + read_script(__name__, "sysctl_boot.read_files.sh")
 )
 
 _FILE = re.compile(

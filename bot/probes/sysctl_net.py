@@ -15,6 +15,7 @@ from collections.abc import Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
+from bot.core.visit.scripts import read_script
 from bot.probes._text import require_evidence, require_tools, split_by_namespace
 
 KEYS = (
@@ -88,34 +89,8 @@ _PATHS = tuple(_ROOT + key.replace(".", "/") for key in KEYS)
 
 GATHER = Gather(
     ("net/sockstat", "net/netstat", "net/snmp", "net/snmp6", *_PATHS),
-    awk=r"""
-function sysctl_net(   i, k, n, again, before, watched, waits, word, path) {
-  for (k = 1; k <= LINES; k++) {
-    split(CARRIED[k], word)
-    if (word[1] == "watched") watched = 1
-    if (word[1] == "sent") before[word[2]] = word[3]
-    if (word[1] == "waiting") waits[word[2]] = 1
-  }
-  if (SAMPLE == 1) carry("watched")
-  for (i = 1; i <= SPACES; i++) if (i != OWN) {
-    again = counter(net(i, "snmp"), "Tcp", "RetransSegs") + 0
-    if (SAMPLE == 1) { if (again > 0) carry("sent " ID[i] " " again); continue }
-    if (!watched || again > before[ID[i]] + 0 || ID[i] in waits || sysctl_net_amiss(i)) ask(ID[i] " " PID[i])
-  }
-  if (!OWN) return
-  say("in " ID[OWN])
-  n = split("PATHS", path)
-  for (k = 1; k <= n; k++) if (ROWS[path[k]]) say(path[k] ":" ROW[path[k], 1])
-}
-function sysctl_net_amiss(i,   k, n, name, path, word) {
-AMISS
-  if (counter6(net(i, "snmp6"), "Udp6RcvbufErrors") > 0) return 1
-  path = net(i, "sockstat")
-  for (k = 1; k <= ROWS[path]; k++)
-    if (ROW[path, k] ~ /^TCP: / && split(ROW[path, k], word)) return word[3] + word[7] >= MANY
-  return 0
-}
-""".replace("PATHS", " ".join(_PATHS))
+    awk=read_script(__name__, "sysctl_net.gather.awk")
+    .replace("PATHS", " ".join(_PATHS))
     .replace("MANY", str(MANY))
     .replace(
         "AMISS",
@@ -127,20 +102,7 @@ AMISS
     ),
 )
 
-SCRIPT = (
-    require_tools("grep")
-    + f"keys='{' '.join(_PATHS)}'\n"
-    + r"""
-set -- $PLAN
-while [ $# -ge 2 ]; do
-  echo "in $1"; nsenter -t "$2" -n grep -sH '' $keys
-  status=$?
-  [ $status -le 2 ] || exit $status
-  shift 2
-done
-:
-"""
-)
+SCRIPT = require_tools("grep") + f"keys='{' '.join(_PATHS)}'\n" + read_script(__name__, "sysctl_net.read_namespaces.sh")
 
 
 _EXPECTED = "/proc/sys/KEY:VALUE in a namespace"

@@ -12,6 +12,7 @@ from operator import ne
 from typing import Any
 
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
+from bot.core.visit.scripts import read_script
 from bot.probes._text import (
     keep_complete,
     measure_seconds,
@@ -63,30 +64,7 @@ GATHER = Gather(
         "^Icmp6(In([^P]|P[^k])|Out([^DP]|P[^k]))|^Ip6In([^ANRT]|NoE|Tr)|^Ip6Out[^RND]|^Ip6(ReasmO|FragO|FragC)|"
         "^Udp6(Out|Mem|InC|Ign)|^UdpLite6|^(Udp|Icmp)Lite:|^IcmpMsg:|^MPTcpExt:"
     ),
-    awk=r"""
-function tcp_ext(   i, k, n, part, path, line, name, shown, wanted, names, values, word) {
-  spaces()
-  n = split("WANTED", word)
-  for (k = 1; k <= n; k++) wanted[word[k]] = 1
-  for (i = 1; i <= SPACES; i++) {
-    for (part = 1; part <= 2; part++) {
-      path = net(i, part == 1 ? "netstat" : "snmp"); n = ROWS[path]
-      for (k = 1; k < n; k++) {
-        line = ROW[path, k]; name = substr(line, 1, index(line, ":"))
-        if (name !~ /^(Tcp|TcpExt|Ip|IpExt|Icmp|Udp):$/ || index(ROW[path, k + 1], name) != 1) continue
-        if (line != shown[name]) { if (SAMPLE == 1 || shown[name] != "") say(line); shown[name] = line }
-        say(path ":" ROW[path, ++k])
-      }
-    }
-    path = net(i, "snmp6"); n = split(SIX[path], word); names = values = ""
-    for (k = 1; k < n; k += 2)
-      if (word[k] in wanted) { names = names " " word[k]; values = values " " word[k + 1] }
-    if (names == "") continue
-    if (names != shown["Six:"]) { if (SAMPLE == 1 || shown["Six:"] != "") say("Six:" names); shown["Six:"] = names }
-    say(path ":Six:" values)
-  }
-}
-""".replace("WANTED", " ".join(SIX)),
+    awk=read_script(__name__, "tcp_ext.gather.awk").replace("WANTED", " ".join(SIX)),
 )
 
 

@@ -22,6 +22,7 @@ from bot.core.visit.probe import (
     Sampling,
     Scope,
 )
+from bot.core.visit.scripts import read_script
 from bot.probes._text import (
     BARRED,
     explain_barred,
@@ -94,96 +95,20 @@ class TcpRetransmitsFacts(PartialFacts):
     """Peers that leave full segments unacknowledged. At most three for each namespace are pinged."""
 
 
-_FOUND = r"""
-  function field(name, at, rest) {
-    at = index($0, " " name ":"); if (!at) return 0
-    rest = substr($0, at + length(name) + 2); sub(/[ ,].*/, "", rest); return rest + 0
-  }
-  /^[[:blank:]]/ { held = held $0; next }
-  { line = $0; if (held != "") look(); held = line }  # look() takes $0 for itself
-  END { if (held != "") look(); if (n > shown) print "more", id, n - shown }
-  function look(again, total, part, mss, size) {
-    $0 = held
-    again = 0; if (match($0, /timer:\(on,[^,]*,[0-9]+\)/)) {
-      again = substr($0, RSTART, RLENGTH); sub(/.*,/, "", again); again += 0
-    }
-    total = 0; if (match($0, / retrans:[0-9]+\/[0-9]+/)) {
-      split(substr($0, RSTART, RLENGTH), part, "/"); total = part[2] + 0
-    }
-    if (!again && !total || n++ >= shown) return
-    mss = field("mss"); size = field("pmtu")
-    if (!size && mss) size = mss + ($5 ~ /^[0-9.]+:|::ffff:/ ? 40 : 60) + (/ ts / ? 12 : 0)
-    print "row", id, $1, $3, $4, $5, again, total, mss, size, field("sacked")
-  }
-"""
+_FOUND = read_script(__name__, "tcp_retransmits.parse_sockets.awk")
 
 # A hanging connection retransmits more and more rarely, so one retransmission is enough to enter the namespace. With
 # more than 2000 connections it takes three, because listing them is expensive.
 GATHER = Gather(
     ("net/snmp",),
-    awk=r"""
-function tcp_retransmits(   i, path, again, before, word, open) {
-  spaces()
-  for (i = 1; i <= LINES; i++) { split(CARRIED[i], word); if (word[1] == "resent") before[word[2]] = word[3] }
-  for (i = 1; i <= SPACES; i++) {
-    path = net(i, "snmp"); again = counter(path, "Tcp", "RetransSegs") + 0
-    if (SAMPLE == 1) { if (again > 0) carry("resent " ID[i] " " again); continue }
-    open = counter(path, "Tcp", "CurrEstab")
-    if (again - before[ID[i]] >= (open > 2000 ? 3 : 1) || i == OWN && again && open <= 2000 && \
-      tcp_retransmits_waits(i, open)) ask(ID[i] " " PID[i])
-  }
-}
-function tcp_retransmits_waits(i, open,   k, path, line, word, found) { # sent again three times and more
-  for (k = 0; k < 2 && open > 0 && !found; k++) { # reading a table takes long: not another one if all were in the first
-    path = net(i, k ? "tcp6" : "tcp")
-    while (!found && (getline line <path) > 0) if (line ~ / 01 [0-9A-F]+:[0-9A-F]+ 0/) {
-      open--; found = split(line, word) && word[6] ~ /^01:/ && word[7] >= "00000003"
-    }
-    close(path)
-  }
-  return found
-}
-""",
+    awk=read_script(__name__, "tcp_retransmits.gather.awk"),
 )
 
 SCRIPT = (
     require_tools("ss", "grep", "awk")
     + f"shown={SHOWN}\n"
     + BARRED
-    + r"""
-# two packets of each size; whoever answers one of them is reached
-echo_of() { # namespace, address, size of the packet with its headers
-  family=-4; head=28; case $2 in *:*) family=-6; head=48 ;; esac
-  said=$($enter ping $family -n -q -c 2 -i 0.3 -W 1 -M do -s $(( $3 - head )) "$2" 2>&1); status=$?
-  case $said in *'essage too long'*) status=2 ;; *transmitted*) ;; *) status=2 ;; esac
-  echo "echo $1 $2 $3 $status"
-}
-set -- $PLAN
-while [ $# -ge 2 ]; do
-  enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
-  rows=$($enter ss -HOtino state connected 2>/dev/null || $enter ss -tino state connected) || {
-    barred "$1" "$2" || exit 1
-    rows=
-  }
-  rows=$(printf '%s\n' "$rows" | grep -v '^State' | awk -v id="$1" -v shown=$shown '"""
-    + _FOUND
-    + r"""')
-  printf '%s\n' "$rows"
-  # established, sent again three times and more, and more waiting than one segment holds
-  for path in $(printf '%s\n' "$rows" | awk '
-    $1 == "row" && $3 == "ESTAB" && $7 >= 3 && $4 >= $9 && $9 > 0 && $10 >= 576 {
-      peer = $6; sub(/:[0-9]+$/, "", peer); gsub(/[][]/, "", peer); sub(/^::ffff:/, "", peer)
-      if (!((peer) in told) && n++ < 3) { told[peer] = 1; print peer "," $10 }
-    }'); do
-    command -v ping >/dev/null || { echo "echo $1 ${path%,*} ${path#*,} 127"; continue; }
-    echo_of "$1" "${path%,*}" "${path#*,}" &
-    echo_of "$1" "${path%,*}" 84 &
-  done
-  wait
-  shift 2
-done
-:
-"""
+    + read_script(__name__, "tcp_retransmits.find_connections.sh").replace("@FOUND@", _FOUND)
 )
 
 _ROW = re.compile(

@@ -10,6 +10,7 @@ from ipaddress import IPv6Address
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
+from bot.core.visit.scripts import read_script
 from bot.probes._cgroup import Membership, parse_cgroup
 from bot.probes._text import (
     STAT_LINES,
@@ -70,41 +71,11 @@ class UdpSocketsFacts(Facts):
 
 GATHER = Gather(
     ("net/snmp", "net/snmp6"),
-    awk=r"""
-function udp_sockets(   i, errors, word, before) {
-  spaces()
-  for (i = 1; i <= LINES; i++) { split(CARRIED[i], word); if (word[1] == "udp") before[word[2]] = word[3] }
-  for (i = 1; i <= SPACES; i++) {
-    errors = counter(net(i, "snmp"), "Udp", "RcvbufErrors") + counter6(net(i, "snmp6"), "Udp6RcvbufErrors")
-    if (!errors) continue
-    if (SAMPLE == 1) carry("udp " PID[i] " " errors)
-    if (SAMPLE == 1 || before[PID[i]] != errors) ask(net(i, "udp") " " net(i, "udp6"))
-  }
-}
-""",
+    awk=read_script(__name__, "udp_sockets.gather.awk"),
 )
 
 SCRIPT = (
-    require_tools("grep", "awk", "ls")
-    + f"stat='{STAT_LINES}'\n"
-    + r"""
-rows=$(grep -sHE '^ *[0-9]+: .* [1-9][0-9]* *$' $PLAN)
-printf '%s\n' "$rows"
-[ "$SAMPLE" != 1 ] && [ -n "$rows" ] || exit 0
-owners=$({ printf '%s\n' "$rows"; echo -; ls -ln /proc/[0-9]*/fd 2>/dev/null; } | awk '
-  $0 == "-" { listing = 1; next }
-  !listing { wanted[$(NF - 3)] = 1; next }
-  /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); pid = part[3]; next }
-  $NF ~ /^socket:\[/ {
-    inode = substr($NF, 9, length($NF) - 9)
-    if (inode in wanted && !(inode in told)) { told[inode] = 1; print "holds", pid, inode }
-  }')
-printf '\n%s\n' "$owners"
-files=; set -- $owners
-while [ $# -ge 3 ]; do files="$files /proc/$2/stat /proc/$2/cgroup"; shift 3; done
-[ -z "$files" ] || grep -sHE "$stat"'|^[0-9]*:[^:]*:' $files
-:
-"""
+    require_tools("grep", "awk", "ls") + f"stat='{STAT_LINES}'\n" + read_script(__name__, "udp_sockets.find_drops.sh")
 )
 
 _PORT = re.compile(r"([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})")

@@ -10,6 +10,7 @@ from pydantic import Field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading
+from bot.core.visit.scripts import read_script
 from bot.probes._cgroup import parse_cgroup
 from bot.probes._text import LIST_PROCESSES, parse_number
 from bot.probes._way_in import FIND_WAY_IN, FOLLOW_WAY_IN, WayIn, split_way_in
@@ -70,60 +71,15 @@ class UnitsFacts(PartialFacts):
 
 
 # Without systemd, services are known by their pid files.
-_MANAGER = r"""
-if [ -d /run/systemd/system ]; then manager=systemd
-elif [ -d /run/openrc ]; then manager=openrc
-elif [ -d /etc/init.d ]; then manager=sysv
-else manager=none
-fi
-echo "services:$manager"
-[ $manager = systemd ] || for file in /run/*.pid /run/*/*.pid; do
-  pid=; [ ! -f "$file" ] || read -r pid rest <"$file" # php-fpm writes no newline, which makes read fail
-  [ -n "$pid" ] || continue
-  name=${file##*/}; name=${name%.pid}; up=${file%/*}
-  for name in "$name" "${name%d}" "${up##*/}"; do
-    if [ -n "$name" ] && [ -f "/etc/init.d/$name" ] && [ -x "/etc/init.d/$name" ]; then
-      printf 'services:%s %.20s\n' "$name" "$pid"; break
-    fi
-  done
-done
-"""
+_MANAGER = read_script(__name__, "units.find_manager.sh")
 
 GATHER = Gather(
     (),
     more=_MANAGER,
-    awk=FIND_WAY_IN
-    + r"""
-function units(   came, k, listed, manager, how) {
-  came = units_way(); listed = ROWS["services"] - 1; manager = ROW["services", 1]
-  say("manager " manager)
-  for (k = 1; k <= listed; k++) say(ROW["services", k + 1])
-  if (manager == "openrc" || manager == "sysv") say("---")
-  how = manager == "systemd" ? manager : listed > 0 ? "files" : "-"
-  if (how != "-" || came != "") ask(how " " came)
-}
-""",
+    awk=FIND_WAY_IN + read_script(__name__, "units.gather.awk"),
 )
 
-SCRIPT = (
-    FOLLOW_WAY_IN
-    + LIST_PROCESSES
-    + r"""
-set -f; set -- $PLAN; set +f
-how=$1; shift
-case $how in
-  systemd)
-    systemctl --no-pager show '*.service' '*.socket' -p Id -p ActiveState -p MainPID -p InvocationID \
-      -p ActiveEnterTimestampMonotonic -p CanReload -p Listen -p Backlog -p Triggers -p Accept \
-      -p Type -p KillMode -p RefuseManualStart -p RefuseManualStop || echo unread
-    echo; echo ---
-    grep -sHE '^(0:|[0-9]+:name=systemd):.*\.service' /proc/[0-9]*/cgroup ;;
-  files) list_processes ;;
-esac
-[ $# != 4 ] || follow_way_in "$@"
-:
-"""
-)
+SCRIPT = FOLLOW_WAY_IN + LIST_PROCESSES + read_script(__name__, "units.list.sh")
 
 _NAME = re.compile(r"[A-Za-z0-9:_.\\@-]{1,255}")
 # Old versions of systemd print the first form.

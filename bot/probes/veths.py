@@ -21,7 +21,8 @@ from bot.core.visit.probe import (
     Probe,
     Reading,
 )
-from bot.probes._text import FIND_IP, get_known_facts, require_evidence, require_tools, split_netns
+from bot.core.visit.scripts import read_script
+from bot.probes._text import FIND_IP, get_known_facts, require_evidence, split_netns
 from bot.probes.netns import NetnsFacts
 
 SHOWN = 50
@@ -65,37 +66,10 @@ class VethsFacts(PartialFacts):
 GATHER = Gather(
     ("/proc/self/mountinfo",),
     skips="^[0-9]+ [0-9]+ [0-9]+:[0-9]+ .* - ([^n ]|n[^s ]|ns[^f ])[^ ]* ",
-    awk=r"""
-function veths(   k, path) {
-  spaces(); path = "/proc/self/mountinfo"
-  for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /\/netns\/.* - nsfs /) { ask("named"); return }
-  say("")
-}
-""",
+    awk=read_script(__name__, "veths.gather.awk"),
 )
 
-SCRIPT = (
-    FIND_IP
-    + r"""
-links=$($ip -o link show type veth) || exit
-[ -z "$links" ] || printf '%s\n' "$links"
-echo
-# where no wire leads to a name, it does not matter which names there are; but an old ip tells only numbers
-case $links in
-  *" link-netns "*) ;;
-  *" link-netnsid "*)
-    version=$($ip -V); version=${version##*-ss}
-    case $version in *[!0-9]* | '') ;; *) [ "$version" -ge 180813 ] || echo nameless ;; esac
-    exit 0 ;;
-  *) exit 0 ;;
-esac
-"""
-    + require_tools("grep")
-    + r"""
-grep -sE ' - nsfs ' /proc/self/mountinfo
-:
-"""
-)
+SCRIPT = FIND_IP + read_script(__name__, "veths.list.sh")
 
 _LINK = re.compile(r"\d{1,9}: (?P<name>[^\s:@]{1,60})(?:@\S{1,80})?: <(?P<flags>[A-Z_,-]{0,200})>(?P<rest>.{0,600})")
 _PINNED = re.compile(r"\d+ \d+ \S+ net:\[(\d{1,20})\] (?:/\S{0,200})?/netns/(\S{1,120}) ")

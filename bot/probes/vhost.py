@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import DENIED, Cost, Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading
+from bot.core.visit.scripts import read_script
 from bot.probes._text import parse_number, require_tools
 from bot.probes.kernel_modules import MODULE_STATE, STATES
 
@@ -49,50 +50,10 @@ class VhostFacts(PartialFacts):
 
 GATHER = Gather(
     ("pid/stat",),
-    awk=r"""
-function vhost(   k, n, many) {
-  n = processes()
-  for (k = 1; k <= n; k++) if (NAME[PROC[k]] ~ /^(qemu|kvm$)/ && many++ < 300) ask(PROC[k])
-  if (!many) say("absent")
-}
-""",
+    awk=read_script(__name__, "vhost.gather.awk"),
 )
 
-SCRIPT = (
-    require_tools("grep", "awk", "ls")
-    + MODULE_STATE
-    + r"""
-set -- /sys/class/net/*/tun_flags
-tap=no; [ ! -e "$1" ] || tap=yes
-used=no
-if [ -e /dev/kvm ]; then
-  used=yes
-  # a module in use counts its machines; where it is built in nothing is counted
-  for module in kvm_intel kvm_amd; do
-    [ ! -r /sys/module/$module/refcnt ] || { read -r n </sys/module/$module/refcnt; [ "$n" -gt 0 ] || used=no; }
-  done
-fi
-[ $used = yes ] || [ $tap = yes ] || { echo absent; exit 0; }
-fds=
-for pid in $PLAN; do fds="$fds /proc/$pid/fd"; done
-if [ -e /dev/vhost-net ]; then echo device; else echo "module $(module_state vhost_net)"; fi
-[ ! -d /sys/module/vhost_net ] || echo loaded
-for pid in $PLAN; do
-  case " $NETNS_CLOSED " in *" $pid "*) echo "closed $pid"; continue ;; esac
-  echo "machine $pid"
-  # the rest of a command line may hold secrets
-  tr '\000' '\n' <"/proc/$pid/cmdline" | awk '
-    wanted { print last, substr($0, 1, 400) }
-    { last = $0; wanted = last ~ /^-(-?netdev|-?net|-?nic|-?device|-?name)$/ }' |
-    grep -E '^--?(name|nic|net|netdev) |virtio-net|netdev'
-done
-ls -ln $fds 2>/dev/null | awk '
-  /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); pid = part[3] }
-  $NF == "/dev/vhost-net" { count[pid]++ }
-  END { for (pid in count) print "opened", pid, count[pid] }'
-:
-"""
-)
+SCRIPT = require_tools("grep", "awk", "ls") + MODULE_STATE + read_script(__name__, "vhost.read_machines.sh")
 
 _TAPS = frozenset({"tap", "bridge"})
 

@@ -10,19 +10,9 @@ from enum import StrEnum
 from bot.core.change.host_program import DEFAULT_LAYOUT, HostLayout, quote_word
 from bot.core.change.host_session import SESSION
 from bot.core.text import sanitize_text
+from bot.core.visit.scripts import read_script
 
-_MAIN = r"""
-number=0
-for tool in "$@"; do
-  command -v "$tool" >/dev/null 2>&1 || echo "missing $number"
-  number=$((number + 1))
-done
-if ! in_session || ! killed_at_logout; then echo 'logout spared'
-elif ask_systemd get-property Version; then echo 'logout escaped'
-else echo "logout killed $WHO"
-fi
-echo netdiag-preflight-end
-"""
+_MAIN = read_script(__name__, "host_preflight.sh")
 
 
 class AtLogout(StrEnum):

@@ -12,6 +12,7 @@ from bot.core.change.host_preflight import AtLogout, compose_preflight_program, 
 from bot.core.change.host_tools import PROGRAM_TOOLS
 from bot.core.hosts.host import FailureCause, Host, HostFailure, Transport
 from bot.core.text import sanitize_text
+from bot.core.visit.scripts import read_script
 from bot.engine.diagnosis.observe import advise_root
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.hosts import SLOW_LOGIN, ProgramOutput, Shell
@@ -29,18 +30,7 @@ _PROGRAM = f"""\
 date +%s.%N
 for tool in {" ".join(REQUIRED_TOOLS + OPTIONAL_TOOLS)}; do command -v "$tool" >/dev/null 2>&1 && echo "$tool"; done
 :"""
-_SERVICES = r"""
-if [ -d /run/systemd/system ]; then
-  systemctl --version | awk 'NR == 1 { print "systemd", $2 }'
-  files=$(ss -ltnp | awk '{ while (match($0, /pid=[0-9]+/)) {
-    print "/proc/" substr($0, RSTART + 4, RLENGTH - 4) "/cgroup"; $0 = substr($0, RSTART + RLENGTH) } }')
-  units=$(cat $files </dev/null | awk -F/ '
-    /system\.slice\/.*\.service$/ && $NF !~ /^systemd-/ && !seen[$NF]++ { print $NF }')
-  for unit in $units; do
-    [ "$(systemctl show -p CanReload -- "$unit")" != CanReload=no ] || printf 'no-reload %s\n' "$unit"
-  done
-fi 2>/dev/null
-"""
+_SERVICES = read_script(__name__, "check_access.find_services.sh")
 """sh: prints the version of systemd, and the services with a TCP listener that have no reload."""
 _SYSTEMD = re.compile(r"^systemd ([0-9]{1,4})", re.MULTILINE)
 _NO_RELOAD = re.compile(r"^no-reload (.+)", re.MULTILINE)

@@ -6,25 +6,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from bot.core.text import sanitize_text
+from bot.core.visit.scripts import read_script
 from bot.probes._keepalived_files import MAX_DEPTH, Statement, read_statements
 from bot.probes.ipvs.tables import RealServerRow, SocketAddress
 
 # An allowlist, because checkers may contain credentials. It prints one line per input line to preserve line numbers,
 # and `unresolved` for templates that only keepalived can expand.
-FILTER = r"""
-  { sub(/(^|[ \t])[#!].*/, ""); sub(/^[ \t]*(@[^ \t]+[ \t]+)?/, ""); sub(/[ \t\r]+$/, "") }
-  /^include/ { print ($2 ~ /[{$]/ ? "unresolved" : $1 " " $2); next }
-  /^[$][A-Za-z0-9_]+=/ { print (/=[0-9a-fA-F]*[.:][0-9a-fA-F.: ]+$/ || (/=[0-9]+$/ && !/=....../) ? $0 : ""); next }
-  /^[$~]/ { print "unresolved"; next }
-  { gsub(/"[^"]*"/, "") }
-  /^((virtual|real|sorry)_server|lvs_timeouts|inhibit_on_failure|protocol|fwmark|track_file)/ ||
-  /^([A-Z]+_(CHECK|GET)|[0-9a-fA-F]*[.:][-0-9a-fA-F.:\/]+)([ \t{]|$)/ {
-    while (match($0, /[$][{][A-Za-z0-9_]+[}]/))
-      $0 = substr($0, 1, RSTART) substr($0, RSTART + 2, RLENGTH - 3) substr($0, RSTART + RLENGTH)
-    head = $0; sub(/[{}].*/, "", head); gsub(/[^{}]/, ""); print substr(head $0, 1, 200); kept = 1; next
-  }
-  /^[^{]/ { kept = 0 }
-  { gsub(/[$][{][^}]*[}]/, ""); gsub(/[^{}]/, ""); if (!kept) sub(/^[{]/, "block {"); print substr($0, 1, 200) }"""
+FILTER = read_script(__name__, "filter_keepalived.awk").removesuffix("\n")
 
 _CHECKER = re.compile(r"[A-Z]+_(CHECK|GET)|track_file")
 _IPV4_RANGE = re.compile(r"((?:\d{1,3}\.){3})(\d{1,3})-(?:\1)?(\d{1,3})")

@@ -1,0 +1,273 @@
+
+umask 077
+set -f
+unset IFS
+export LC_ALL LANG PATH
+trap : HUP INT TERM PIPE
+E="$LEDGER/$ID"
+P= AMISS= UNREAD= UNDOING= BOOTED=
+NL='
+'
+
+tell() { P="$P$*$NL"; }
+
+# hex TEXT: its first 2 KB as hex, in HEX. "-" is nothing.
+hex() {
+  HEX=
+  [ -z "$1" ] || HEX=$(printf '%s' "$1" | od -An -v -tx1 -N 2048 | tr -d ' \n')
+  HEX=${HEX:--}
+}
+
+# answer EXIT WORD...: the one framed answer, and the end.
+answer() {
+  code=$1; shift
+  tell result "$@"
+  printf 'netdiag-answer %s %s\n%snetdiag-end %s\n' "$NONCE" "${#P}" "$P" "$NONCE"
+  exit "$code"
+}
+
+refuse() { hex "$2"; answer 11 refused "$1" "$HEX"; }
+
+need() {
+  for tool in "$@"; do
+    command -v "$tool" >/dev/null 2>&1 || refuse tools "this host has no $tool command"
+  done
+  timeout -s KILL 5 sleep 0 >/dev/null 2>&1 || refuse tools 'this host has no timeout command that knows -s KILL'
+}
+
+# uptime: seconds since the boot, in UP. Unlike the time of day, it never jumps.
+uptime() { read -r UP rest </proc/uptime; UP=${UP%%.*}; }
+
+# now: the Unix time, in NOW. The clock is read once; from then on, the seconds since the boot count.
+now() {
+  uptime
+  [ -n "$BOOTED" ] || BOOTED=$(($(date +%s) - UP))
+  NOW=$((BOOTED + UP))
+}
+
+# born PID: its start time in clock ticks (stat field 22), in BORN. Nothing if there is no such process or it has ended.
+born() {
+  BORN=
+  { read -r line <"/proc/$1/stat"; } 2>/dev/null || return 1
+  set -- ${line##*) }
+  [ "$1" = Z ] || BORN=${20}
+}
+
+# self: this very process, as "PID START BOOT", in ME.
+self() {
+  read -r pid rest </proc/self/stat
+  read -r boot </proc/sys/kernel/random/boot_id
+  born "$pid"
+  ME="$pid $BORN $boot"
+}
+
+# alive "PID START BOOT": is that very process still there?
+alive() {
+  set -- $1
+  read -r boot </proc/sys/kernel/random/boot_id
+  [ "$#" = 3 ] && [ "$3" = "$boot" ] && born "$1" && [ "$BORN" = "$2" ]
+}
+
+# lock SECONDS: one change at a time on this host. flock goes with its process; without flock a symbolic link
+# names its owner, and only the holder of a second link may remove what a dead owner left. An undo goes on without the
+# lock where nobody can hold it.
+lock() {
+  n=$1 idle=0 WAITED=
+  if command -v flock >/dev/null 2>&1; then
+    reach || { [ -n "$UNDOING" ] && return 0; unlockable; }
+    until flock -n 9; do
+      WAITED=yes
+      [ "$n" -gt 0 ] || { exec 9>&-; return 1; }
+      n=$((n - 1)); sleep 1
+    done
+    return 0
+  fi
+  [ -n "$UNDOING" ] || { true >>"$LOCK"; } 2>/dev/null || unlockable
+  self
+  until ln -s "$ME" "$LOCK.owner" 2>/dev/null; do
+    owner=$(readlink "$LOCK.owner")
+    [ "$owner" != "$ME" ] || return 0
+    if [ -n "$owner" ] && alive "$owner"; then
+      WAITED=yes idle=0
+    elif [ -n "$owner" ] && ln -s "$ME" "$LOCK.breaker" 2>/dev/null; then
+      [ "$(readlink "$LOCK.owner")" != "$owner" ] || rm -f "$LOCK.owner"
+      rm -f "$LOCK.breaker"
+      continue
+    else
+      idle=$((idle + 1))
+      [ -z "$UNDOING" ] || [ "$idle" -lt 5 ] || return 0
+    fi
+    [ "$n" -gt 0 ] || return 1
+    n=$((n - 1)); sleep 1
+  done
+  [ -n "$UNDOING" ] || trap unlock EXIT
+}
+
+unlockable() { refuse lock "the lock $LOCK cannot be opened as uid $(id -u)"; }
+
+# reach: the lock's file as descriptor 9. One that can only be read will do, or one that was opened before it was gone.
+reach() {
+  if { true >>"$LOCK"; } 2>/dev/null; then exec 9>>"$LOCK"
+  elif { true <"$LOCK"; } 2>/dev/null; then exec 9<"$LOCK"
+  elif { true <&8; } 2>/dev/null; then exec 9<&8
+  else return 1
+  fi
+}
+
+unlock() {
+  if [ -z "${ME:-}" ] || command -v flock >/dev/null 2>&1; then
+    flock -u 9 2>/dev/null
+    exec 9>&-
+  elif [ "$(readlink "$LOCK.owner")" = "$ME" ]; then
+    rm -f "$LOCK.owner"
+  fi
+}
+
+# sign: the lock's file names the changes that were begun since the boot, and their automatic reverts. Where the ledger
+# is gone, this is what is left to know.
+sign() { { printf '%s %s\n' "$ID" "${DEADMAN:--}" >>"$LOCK"; } 2>/dev/null; }
+
+# signed: was this change begun since the boot? LAST is the change that was begun last.
+signed() {
+  found=1 LAST=
+  { true <"$LOCK"; } 2>/dev/null || return 1
+  while read -r begun rest; do
+    LAST=$begun
+    [ "$begun" != "$ID" ] || { found=0; DEADMAN=$rest; }
+  done <"$LOCK"
+  return "$found"
+}
+
+busy() {
+  signed && [ "$LAST" = "$ID" ] && refuse busy 'the change is still under way on this host'
+  refuse busy "another change is at work on this host ($LOCK is held)"
+}
+
+# armed: does the automatic revert still wait for its time?
+armed() {
+  signed || DEADMAN=
+  { read -r DEADMAN <"$E/deadman"; } 2>/dev/null
+  alive "$DEADMAN"
+}
+
+# disarm: the revert ends here and now, for it may not be able to read in the ledger that it is not needed.
+disarm() { ! armed || kill -s KILL -- "-${DEADMAN%% *}" 2>/dev/null; }
+
+clock() {
+  now
+  apart=$((NOW - BOT_NOW))
+  [ "$apart" -le "$SKEW" ] && [ "$apart" -ge "-$SKEW" ] ||
+    refuse clock "the host's clock is $apart s off the bot's (at most $SKEW s): set its time, then ask again"
+  [ "$NOW" -le "$NOT_AFTER" ] || refuse late "the program came $((NOW - NOT_AFTER)) s after its deadline"
+}
+
+# recall: does the ledger know this change, and what does it say? STATE is "none" where a program died at once.
+recall() {
+  [ -d "$E" ] || return 1
+  STATE=none AT=0
+  { read -r STATE AT <"$E/state"; } 2>/dev/null || { STATE=none; AT=0; }
+}
+
+# write FILE TEXT: a new file of the entry, on the disk. If that fails, WHY says why.
+write() { WHY=$(printf '%s' "$2" | dd of="$E/$1" conv=fsync 2>&1); }
+
+# put STATE: the ledger's word on this change. The new one takes the place of the old one as a whole.
+put() {
+  now
+  WHY=$(exec 2>&1; printf '%s\n' "$1 $NOW" | dd of="$E/state.new" conv=fsync && exec mv -f "$E/state.new" "$E/state")
+}
+
+# flush: a new name in a directory may be lost with the power until the directory itself is on the disk.
+flush() { timeout -s KILL 10 sync "$E" "$LEDGER" >/dev/null 2>&1 9>&-; }
+
+# enter STATE: a new entry, with its state last. One that is there already stays as it is.
+enter() {
+  WHY=$(exec 2>&1; [ -d "$LEDGER" ] || mkdir -p "$LEDGER"; exec mkdir "$E") || unwritten
+  write change "$CHANGE" && write undo "$UNDO" && put "$1" || { rm -rf "$E"; unwritten; }
+}
+
+unwritten() { refuse ledger "the ledger $LEDGER cannot be written as uid $(id -u): ${WHY:-no space}"; }
+
+# hear MARK: what is said up to the line "MARK WORD...". SAID is its first 64 KB with single blanks, END those words.
+hear() {
+  SAID= END=
+  while IFS= read -r line; do
+    case $line in "$1 "*) END=${line#* }; break ;; esac
+    [ "${#SAID}" -ge 65536 ] || SAID="$SAID $line"
+  done
+  set -- $SAID
+  SAID=$*
+}
+
+# look ARGV...: a read. FLAT is its output, ERRORS what it complained of, and STATUS how it ended: nothing, if it could
+# not be started.
+look() {
+  read -r mark </proc/sys/kernel/random/uuid
+  heard=$(
+    {
+      { timeout -s KILL "$LOOK" "$@" </dev/null 2>&1 >&4 4>&- 8>&- 9>&-; printf '\n%s %s\n' "$mark" "$?"; } |
+        { hear "$mark"; printf '\n%s %s %s\n' "$mark" "$END" "$SAID"; }
+    } 4>&1 | { hear "$mark"; printf '%s\n%s' "$SAID" "$END"; }
+  )
+  FLAT=${heard%%"$NL"*} heard=${heard#*"$NL"}
+  STATUS=${heard%% *} ERRORS=${heard#* }
+}
+
+# check KIND INDEX equals|differs EXPECTED ARGV...: a read holds when it ended with 0 and printed what is expected.
+# The bot knows what that is, and is told "=". UNREAD: no process could be started for it, which says nothing about the
+# host's state.
+check() {
+  kind=$1 index=$2 compare=$3 expected=$4
+  shift 4
+  look "$@"
+  case $STATUS in '' | 125) UNREAD=yes ;; esac
+  same=equals printed='=' errors=-
+  [ "x$FLAT" = "x$expected" ] || { same=differs; hex "$FLAT"; printed=$HEX; }
+  [ "$STATUS" = 0 ] || { hex "$ERRORS"; errors=$HEX; }
+  holds=0
+  [ "$STATUS" != 0 ] || [ "$same" != "$compare" ] || holds=1
+  [ "$holds" = 1 ] || AMISS="$AMISS$* (exit ${STATUS:-?}): $FLAT$NL"
+  tell look "$kind" "$index" "$holds" "${STATUS:-126}" "$printed" "$errors"
+  [ "$holds" = 1 ]
+}
+
+# act KIND INDEX ARGV...: run one step to its end. 4 KB for its output are taken beforehand, so that a full /run does
+# not make it fail. It is told if the step failed. OVERDUE: it had not ended when its time was over.
+act() {
+  kind=$1 index=$2 out=$LOCK.out OVERDUE= HEX=-
+  shift 2
+  { printf '%4096s' '' >"$out"; } 2>/dev/null || { rm -f "$out" 2>/dev/null; out=/dev/null; }
+  uptime
+  started=$UP
+  ( umask 022; timeout -s KILL "$STEP" "$@" </dev/null 1<>"$out" 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-; exit "$?" )
+  ACTED=$?
+  uptime
+  [ "$ACTED" != 137 ] || [ $((UP - started)) -lt "$STEP" ] || OVERDUE=yes
+  [ "$ACTED" = 0 ] || hex "$(tr -ds '\000' ' ' <"$out" | tail -c 1024)"
+  [ "$out" = /dev/null ] || rm -f "$out"
+  tell "$kind" "$index" "$ACTED" "$HEX"
+  return "$ACTED"
+}
+
+# eventually N FUNCTION: try up to N times, a second apart; only the last readings are told.
+eventually() {
+  before=$P tries=$1
+  until P=$before AMISS=; "$2"; do
+    tries=$((tries - 1))
+    [ "$tries" -gt 0 ] || return 1
+    sleep 1
+  done
+}
+
+# take_back: run the inverse where the target is still the target; what is read afterwards decides.
+take_back() { AMISS=; SAME && INVERSE && AMISS= && eventually "$SETTLE" PRE; }
+
+# restore: more than once, for what is missing now (memory, a process, a disk) may be there in a moment.
+restore() {
+  left=5
+  until take_back; do
+    left=$((left - 1))
+    [ "$left" -gt 0 ] || return 1
+    sleep 1
+  done
+}

@@ -1,0 +1,63 @@
+
+# revive: a shell that cannot start a process ends. While the process table is full, begin again in this very process,
+# once a second.
+revive() {
+  [ -z "$OVER" ] || { unlock; exit; }
+  uptime
+  began=$UP
+  while [ "$UP" = "$began" ]; do uptime; done
+  export NETDIAG_UNDO="$TEXT"
+  exec "$SH" -c 'eval "$NETDIAG_UNDO"' "$E/undo" again
+}
+
+# was_old: the host reads as before the change, and not as after it.
+was_old() { PRE && ! POST; }
+
+by_hand() {
+  lock 60 || { echo "another change is at work: $LOCK is held"; exit 1; }
+  trap unlock EXIT
+  recall
+  case $STATE in intent | void | stale) echo 'nothing to undo'; exit 0 ;; esac
+  if was_old; then echo 'nothing to undo'; exit 0; fi
+  if [ -z "$REVERSIBLE" ]; then
+    AMISS='this change cannot be undone
+'
+  elif take_back; then
+    put reverted; disarm
+    echo reverted; exit 0
+  else
+    # The automatic revert tries again if it is still to come.
+    armed || put unrestored
+  fi
+  echo unrestored
+  printf '%s' "$AMISS" | tr -cd '\012\040-\176' >&2
+  exit 1
+}
+
+# Run by itself unless confirmed in time; by hand: sh undo now
+main() {
+  UNDOING=yes OVER= TEXT=${NETDIAG_UNDO:-}
+  unset NETDIAG_UNDO
+  [ "${1:-}" != now ] || by_hand
+  trap revive EXIT
+  if [ "${1:-}" != again ]; then
+    { true <"$LOCK"; } 2>/dev/null && exec 8<"$LOCK"
+    self
+    printf '%s\n' "$ME" >"$E/deadman" && printf '%s\n' "$ME"
+    exec >/dev/null
+    sleep "$WITHIN"
+  fi
+  until lock 60; do :; done
+  # The program was at work until now: the time to confirm begins when it ends.
+  if [ -n "$WAITED" ]; then unlock; sleep "$WITHIN"; until lock 60; do :; done; fi
+  recall || STATE=none
+  case $STATE in
+    intent) put failed ;;
+    none) was_old || undo ;;
+    begun | applied) undo ;;
+  esac
+  { printf '%s' "$P" >"$E/log"; } 2>/dev/null
+  OVER=yes
+}
+
+undo() { if restore; then put reverted; else put unrestored; fi; }

@@ -1,0 +1,52 @@
+namespaces() { # puts them into $NETNS, for a shell that is process $1
+  NETNS= NETNS_TOTAL=0 NETNS_SELF= NETNS_UNREAD= NETNS_CLOSED= NETNS_NAMELESS= closed=
+  eval "$(ls -lnd $(printf ' %s/ns/net' /proc/[0-9]*; [ -z "$sized" ] || printf ' %s/fd' /proc/[0-9]*) |
+    awk -v self="$1" -v most="MOST" '
+    $NF ~ /^net:\[[0-9]+\]$/ {
+      split($(NF - 2), part, "/"); pid = part[3] + 0; id = substr($NF, 6, length($NF) - 6)
+      if (!(id in least)) { total++; least[id] = pid } else if (pid < least[id]) least[id] = pid
+      count[id]++; if (pid == self) own = id
+      next
+    }
+    $NF ~ /^\/proc\/[0-9]+\/ns\/net$/ { split($NF, part, "/"); closed = closed part[3] " "; next }
+    $NF ~ /^\/proc\/[0-9]+\/fd$/ { table[++tables] = $5 + 0 " " $NF }
+    END {
+      print "NETNS_TOTAL=" total + 0 " NETNS_SELF=" own " closed=\047" closed "\047"; printf "NETNS=\047"
+      for (id in least) if (shown++ < most) print id, least[id], count[id]
+      printf "\047\nSIZES=\047"
+      for (i = 1; i <= tables; i++) print "/proc/sizes:" table[i]
+      print "\047"
+    }')"
+  NETNS=${NETNS%"$nl"} SIZES=${SIZES%"$nl"}
+  [ -z "$closed" ] || kin "$1" $NETNS
+  export NETNS NETNS_TOTAL NETNS_SELF NETNS_UNREAD NETNS_CLOSED NETNS_NAMELESS
+}
+kin() { # the visit's shell, and $NETNS: adds the processes of $closed to it, by their files
+  # some of the words are ids and numbers of processes: as paths they lead nowhere, or to a process too many
+  eval "$(ls -id $(printf ' /proc/%s/net/dev' "$@" $closed) | awk -v self="$1" -v known="$*" -v closed="$closed" \
+    -v own="$NETNS_SELF" -v total="$NETNS_TOTAL" -v most="MOST" '
+    $1 ~ /^[0-9]+$/ && $2 ~ /^\/proc\/[0-9]+\/net\/dev$/ { split($2, part, "/"); file[part[3]] = $1 }
+    END {
+      n = split(known, word, " ")
+      for (i = 2; i + 2 <= n; i += 3) {
+        id = word[i]; least[id] = word[i + 1] + 0; count[id] = word[i + 2]
+        if (least[id] in file) name[file[least[id]]] = id
+      }
+      if (self in file && own != "") name[file[self]] = own
+      n = split(closed, word, " ")
+      for (i = 1; i <= n; i++) {
+        pid = word[i] + 0
+        if (!(pid in file)) { if (unread++ < 50) lost = lost pid " "; continue }
+        if (shut++ < 5000) shown = shown pid " "
+        if (!(file[pid] in name)) { name[file[pid]] = file[pid]; nameless = nameless file[pid] " "; total++ }
+        id = name[file[pid]]
+        if (!(id in least) || pid < least[id]) least[id] = pid
+        count[id]++
+      }
+      print "NETNS_TOTAL=" total + 0 " NETNS_UNREAD=\047" lost "\047 NETNS_CLOSED=\047" shown "\047"
+      printf "NETNS_NAMELESS=\047%s\047\nNETNS=\047", nameless
+      for (id in least) if (listed++ < most) print id, least[id], count[id]
+      print "\047"
+    }')"
+  NETNS=${NETNS%"$nl"}
+}

@@ -1,0 +1,9 @@
+
+  function hexadecimal(to,   part, m, i, k, hex) { # as IPVS prints an address
+    if (to !~ /:/) { split(to, part, "."); return sprintf("%02X%02X%02X%02X", part[1], part[2], part[3], part[4]) }
+    # all eight groups in full
+    sub(/^:/, "", to); sub(/:$/, "", to); m = split(to, part, ":")
+    for (i = 1; i <= m; i++) for (k = part[i] == "" ? 9 - m : 1; k; k--)
+      hex = hex ":" substr("0000" part[i], length(part[i]) + 1)
+    return "[" substr(hex, 2) "]"
+  }

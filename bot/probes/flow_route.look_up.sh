@@ -1,0 +1,61 @@
+
+look() { # word, words for `ip route get`: its answer, then the card and the neighbour; sets $device and $source
+  word=$1 device= next= source=; shift
+  said=$(at ip -o route get "$@" 2>&1); status=$?
+  echo "$word $status $said"
+  [ $status = 0 ] || return 0
+  set -f; set -- $said; set +f
+  [ "$1" = local ] || next=$1
+  while [ $# -gt 1 ]; do
+    case $1 in
+      dev) device=$2 ;; src) source=$2 ;;
+      via) next=$2; case $2 in inet*) next=$3 ;; esac ;;
+    esac
+    shift
+  done
+  [ -n "$next" ] || return 0
+  echo "link $(at ip -o link show dev "$device")"
+  echo "neighbour $(at ip -o neigh show to "$next" dev "$device")"
+}
+found=
+# Programs use the name of a host, where it resolves. Its address in the inventory may be another one.
+if [ -n "$flow_name" ] && [ -z "$flow_known" ]; then
+  found=$(resolve "$flow_name" timeout 3) || [ $? = 127 ] || exit 125
+fi
+if [ -n "$found" ]; then echo "called $flow_name"
+else
+  found="name $flow_to"
+  case $flow_to in *:*) ;; *[!0-9.]*) found=$(resolve "$flow_to") || exit; echo "called $flow_to" ;; esac
+fi
+[ -z "$flow_known" ] || echo "called $flow_name $flow_known"
+[ -n "$found" ] || { echo "asked $flow_to $flow_port $flow_protocol - - 0"; exit 0; }
+flow_to=${found%%"
+"*}; flow_to=${flow_to#name }
+if [ -z "$flow_source" ]; then
+  look forth "$flow_to"
+  [ -z "$source" ] || [ "$source" = "$flow_to" ] || look back "$source" from "$flow_to" iif "$device"
+else
+  # The card that has the address to which it was sent. If there is none, the card by which answers would leave.
+  [ -n "$flow_card" ] || [ -z "$flow_via" ] ||
+    flow_card=$(at ip -o addr show to "$flow_via" | awk '{ print $2; exit }')
+  [ -n "$flow_card" ] || flow_card=$(at ip -o route get "$flow_source" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
+  # without a way back there is none, and only the routes of the destination itself can be asked
+  set -- "$flow_to"; [ -z "$flow_card" ] || set -- "$flow_to" from "$flow_source" iif "$flow_card"
+  look forth "$@"
+  case $status$said in
+    0local*) look back "$flow_source" from "$flow_to" ;;
+    0*) look back "$flow_source" from "$flow_to" iif "$device" ;;
+  esac
+fi
+case $flow_to in *:*) set -- ipv6/conf/all/forwarding ;; *)
+  set -- ipv4/ip_forward ipv4/conf/all/rp_filter ${flow_card:+"ipv4/conf/$flow_card/rp_filter"} ;;
+esac
+echo "asked $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_card:--}" $(cd /proc/sys/net && at cat "$@")
+echo "$found"
+table=/proc/net/ip_vs; [ "$flow_pid" = 0 ] || table=/proc/$flow_pid/net/ip_vs
+[ ! -r "$table" ] || awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" '
+@HEX_ADDRESS@
+  BEGIN { want = toupper(protocol) " " hexadecimal(to) ":" sprintf("%04X", port) }
+  $1 == "->" { if (on && n++ < 50) print "server", $2, $3, $4; next }
+  { on = ($1 " " $2 == want) }' "$table"
+:

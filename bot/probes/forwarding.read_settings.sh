@@ -1,0 +1,9 @@
+
+look="$ip -o addr show; cd /proc/sys/net && grep -sH '' ipv4/conf/*/forwarding ipv6/conf/all/forwarding"
+set -- $PLAN
+while [ $# -ge 2 ]; do
+  echo "in $1"
+  if [ "$1" = "$NETNS_SELF" ]; then (eval "$look"); else nsenter -t "$2" -n sh -c "$look" || barred "$1" "$2"; fi
+  shift 2
+done
+:

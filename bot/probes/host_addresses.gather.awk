@@ -1,0 +1,18 @@
+
+function host_addresses(   i, k, path, word, line, last, n, told, name) {
+  spaces()
+  for (i = 1; i <= SPACES; i++) {
+    path = net(i, "fib_trie"); n = 0; split("", told)
+    while ((getline line <path) > 0 && n++ < 200000) {
+      if (line ~ /\|--/) { last = line; sub(/.*\|-- */, "", last) }
+      else if (line ~ /\/32 host LOCAL/ && last !~ /^127\./ && !(last in told)) { told[last] = 1; say(path ":" last) }
+    }
+    close(path)
+    path = net(i, "if_inet6")
+    for (k = 1; k <= ROWS[path]; k++) { split(ROW[path, k], word); if (word[4] == "00") say(path ":" word[1]) }
+  }
+  say("")
+  for (name in ROWS) if (name ~ /^\/sys\/class\/net\/[^\/]*\/address$/) {
+    split(name, word, "/"); say(word[5] " " ROW[name, 1])
+  }
+}

@@ -1,0 +1,54 @@
+
+inside='
+said=$(ipvsadm -Ln --timeout 2>&1) || said=${said:-no timeouts}
+echo "timeout $table" $said
+# not with read: the kernel gives a sysctl whole or not at all, and read asks for one byte
+cd /proc/sys/net/ipv4/vs && grep -sH "" conn_reuse_mode conntrack expire_nodest_conn expire_quiescent_template |
+  while IFS=: read -r key value; do echo "sysctl $table $key $value"; done
+# not with "type local", of which busybox makes nothing
+for family in 4 6; do ip -$family -o route show table local; done 2>/dev/null | awk -v pid="$table" "
+  \$1 == \"local\" { print \"local\", pid, \$2 }"
+'
+if [ "$SAMPLE" = 1 ]; then
+  set -- $NETNS
+  own=
+  while [ $# -ge 3 ]; do
+    [ "$1" != "$NETNS_SELF" ] || own=$2; shift 3
+  done
+  devices=
+  for pid in $tables; do devices="$devices /proc/$pid/net/dev"; done
+  grep -sHoE '^ *(kube-ipvs0|kube-dummy-if|kube-bridge):' $devices /dev/null |
+    while IFS=/ read -r empty proc pid device; do
+      case $device in *kube-ipvs0:) echo "owner $pid kube-proxy" ;; *) echo "owner $pid kube-router" ;; esac
+    done
+  printf '%s\n' /proc/[0-9]*/comm | xargs grep -sxHE 'keepalived|ldirectord|kube-router|kube-proxy' | head -n 40 |
+    while IFS=: read -r file name; do
+      pid=${file#/proc/}; pid=${pid%/comm}
+      [ "$name" != keepalived ] || read_virtual_servers "$pid" || continue
+      for table in $tables; do
+        # processes of one namespace share its files, and everybody may compare them
+        [ "/proc/$pid/net/dev" -ef "/proc/$table/net/dev" ] || continue
+        echo "owner $table $name"
+        [ "$name" != keepalived ] || print_configuration "$table" "$pid"
+        [ "$name" = kube-proxy ] || continue
+        # addresses that it was told to leave alone, on its command line or in the configuration that this names
+        words=$(tr '\0' '\n' <"/proc/$pid/cmdline")
+        file=$(printf '%s\n' "$words" | sed -n 's/^--config=//p')
+        {
+          printf '%s\n' "$words" | sed -n 's/^--ipvs-exclude-cidrs=//p' | tr ',' '\n'
+          read_inside "$pid" "$file" 1000000 |
+            sed -n '/excludeCIDRs:/,/^ *[A-Za-z]*:.*/p; s/.*excludeCIDRs: *\[\(.*\)\].*/\1/p' |
+            tr ',' '\n' | tr -d '" -'
+        } | grep -xE '[0-9a-fA-F.:]+/[0-9]+' | head -n 64 | while read -r block; do echo "excluded $table $block"; done
+      done
+    done
+  if [ -e /run/docker/netns/ingress_sbox ]; then
+    printf '%s\n' "$rows" | awk -F/ '/:FWM /  && !($3 in told) { told[$3]; print "owner", $3, "docker swarm" }'
+  fi
+  for table in $tables; do
+    export table
+    if [ "$table" = "$own" ]; then (eval "$inside")
+    else nsenter -t "$table" -n sh -c "$inside" || barred "$table" "$table"
+    fi
+  done
+fi

@@ -1,0 +1,59 @@
+
+nl='
+'
+set -- $PLAN; shift; pids="$*"
+files= links= fds= nets= no_realtime=
+for pid in $pids; do
+  at=/proc/$pid
+  files="$files $at/stat $at/status $at/schedstat $at/cgroup" links="$links $at/ns/net" fds="$fds $at/fd"
+  nets="$nets $at/net/netstat $at/net/raw $at/net/raw6 $at/net/igmp $at/net/igmp6"
+done
+set -- /proc/stat /proc/pressure/cpu
+for pid in $pids; do
+  while IFS=: read -r id controllers path; do
+    case ,$controllers, in
+    ,,) group=/sys/fs/cgroup$path; [ -d "$group" ] || group=/sys/fs/cgroup/unified$path ;;
+    *,cpu,* | *,freezer,*) group=/sys/fs/cgroup/$controllers$path ;;
+    *) continue ;;
+    esac
+    case " $* " in *" $group/cpu.stat "*) continue ;; esac # parent and child share it, and it counts once
+    set -- "$@" "$group/cpu.stat" "$group/cgroup.events" "$group/freezer.state"
+    ! grep -sqx 0 "$group/cpu.rt_runtime_us" || no_realtime="$no_realtime $pid"
+  done <"/proc/$pid/cgroup"
+done
+echo "-- process"
+[ -z "$pids" ] || grep -sHE "$stat"'|^[0-9]+ |^(non)?voluntary_ctxt|^[0-9]*:' $files
+echo "-- net"
+[ -z "$pids" ] || grep -sHE '^IpExt:|:0070 |^[0-9]+[[:space:]]|^[[:space:]]+[0-9A-F]{8} ' $nets
+echo "-- host"
+grep -shE '^(cpu |some |nr_throttled|frozen 1|FROZEN)' "$@"
+[ -z "$no_realtime" ] || echo "no-realtime$no_realtime"
+echo "-- links"
+spaces=
+if [ -n "$pids" ]; then
+  rows=$(ls -ln $links | awk '
+    $NF ~ /^net:/ { split($(NF - 2), part, "/"); id = substr($NF, 6); sub(/]$/, "", id); print part[3], id }')
+  for pid in $pids; do # a link that is closed to this login: processes of one namespace share its files
+    case $nl$rows$nl in *"$nl$pid "*) continue ;; esac
+    [ ! "/proc/$pid/net/dev" -ef /proc/self/net/dev ] || rows=$rows$nl"$pid $NETNS_SELF"
+  done
+  printf '%s\n' "$rows"
+  spaces=$(printf '%s\n' "$rows" | awk 'NF == 2 && !($2 in seen) { seen[$2] = 1; print $2, $1 }')
+  ls -ln $fds 2>/dev/null | awk '
+    /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); pid = part[3] }
+    $NF ~ /^socket:\[/ { print "holds", pid, substr($NF, 9, length($NF) - 9) }'
+else
+  spaces="$NETNS_SELF self"
+fi
+set -- $spaces
+while [ $# -ge 2 ]; do
+  enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
+  echo "-- addresses $1"
+  $enter ip -o addr show || [ ! -d "/proc/$2" ] || exit 1
+  shift 2
+done
+[ "$SAMPLE" = 1 ] || exit 0
+@FILTER@
+for pid in $pids; do emit_configuration "$pid"; done
+[ -n "$pids" ] || emit 0 0 @DEFAULT_PATH@ 0
+:

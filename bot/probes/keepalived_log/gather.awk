@@ -1,0 +1,6 @@
+
+function keepalived_log(   k, pids) {
+  for (k = 1; k <= LINES; k++) if (CARRIED[k] ~ /^keepalived /) pids = substr(CARRIED[k], 12)
+  if (pids == "") say("absent")
+  else ask(pids)
+}

@@ -1,0 +1,52 @@
+
+pids=$PLAN seen=
+date '+now %s %z'
+end() { # what else on this host noticed that it stood still, where that may explain something
+  case $seen in *"timer expired"* | *"Entering "*) ;; *) exit 0 ;; esac
+  echo '-- others'
+  if [ -d /run/systemd/journal ] && command -v journalctl >/dev/null; then
+    journalctl -q --no-pager -o short-unix -n 4000 --since=-15min _COMM=chronyd + _TRANSPORT=kernel
+  else
+    for file in /var/log/messages /var/log/syslog; do [ ! -f "$file" ] || { tail -c 400000 "$file"; break; }; done
+  fi | grep -E 'time jump|soft lockup|detected stall|clocksource .*unstable' | tail -n 50
+  exit 0
+}
+# $1 says "ident" where others write to the same file; the first lines tell how far it reaches
+told() {
+  awk -v own="$1" '
+    NR < 3 { print "from " substr($0, 1, 48) }
+    own == "ident" && !/[Kk]eepalived/ { next }
+    /gratuitous ARP/ { next }
+    /@KEEP@/ { print substr($0, 1, 300) }' | tail -n 2000
+}
+console=
+for pid in $pids; do
+  shown=
+  for fd in /proc/$pid/fd/*; do
+    [ -f "$fd" ] && [ -s "$fd" ] || continue
+    [ -z "$shown" ] || ! [ "$fd" -ef "$shown" ] || continue
+    lines=$(tail -c 400000 "$fd" | told console)
+    case $lines in *"STATE"*) ;; *) continue ;; esac
+    shown=$fd console=yes seen=$seen$lines
+    echo "-- $pid $(readlink "$fd")"
+    printf '%s\n' "$lines"
+  done
+done
+[ -z "$console" ] || end
+if [ -d /run/systemd/journal ] && command -v journalctl >/dev/null; then
+  journal='journalctl -q --no-pager -o short-unix -n'
+  lines=$($journal 4000 --since=-15min _COMM=keepalived + _COMM=keepalived_vrrp | told journal)
+  # everybody may read an own journal: that of process 1 shows whether this is the host's
+  if [ -n "$lines" ] || [ -n "$($journal 1 _PID=1)" ]; then
+    echo "-- 0 journal"
+    printf '%s\n' "$lines"
+    seen=$lines
+    end
+  fi
+fi
+for file in /var/log/keepalived.log /var/log/messages /var/log/syslog /var/log/daemon.log; do
+  [ -f "$file" ] || continue
+  lines=$({ [ ! -f "$file.1" ] || tail -c 200000 "$file.1"; tail -c 400000 "$file"; } | told ident)
+  case $lines in *eepalived*STATE*) echo "-- 0 $file"; printf '%s\n' "$lines"; seen=$lines; end ;; esac
+done
+:

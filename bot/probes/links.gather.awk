@@ -1,0 +1,55 @@
+
+function links(   at, path, k, n, part, name, where, drivers, masters, told) {
+  at = "/sys/class/net/"
+  for (k = 1; k <= ROWS["/proc/net/dev"]; k++) say("/proc/net/dev:" ROW["/proc/net/dev", k])
+  for (path in ROWS) if (index(path, at) == 1) {
+    n = split(path, part, "/"); name = part[5]; where = part[6]
+    if (where == "master") masters[name] = path
+    else if (part[7] == "uevent") drivers[name] = path
+    else if (where == "device") {
+      if (part[8] != name) continue
+      if (part[9] ~ /^upper_/) {
+        for (k = 1; k <= ROWS[path]; k++)
+          if (ROW[path, k] == "DEVTYPE=vxlan") say(at substr(part[9], 7) "/carried_by:" name)
+        continue
+      }
+      for (k = 9; k <= n; k++) part[9] = k == 9 ? part[9] : part[9] "/" part[k]
+      say(at name "/" part[9] ":" ROW[path, 1])
+    } else for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
+  }
+  for (name in drivers) for (k = 1; k <= ROWS[drivers[name]]; k++)
+    if (ROW[drivers[name], k] ~ /^DRIVER=(hv_netvsc|ena|gve|vmxnet3)$/) told = told " " name
+  if (SAMPLE == 1) {
+    for (name in drivers) links_told(drivers[name], "DRIVER=", at name "/device/driver")
+    for (name in masters) links_told(masters[name], "INTERFACE=", at name "/master")
+    if (links_narrow(at, drivers)) told = told links_clamp()
+  }
+  if (told != "") ask(substr(told, 2))
+}
+function links_narrow(at, drivers,   line, word, path, part, least) { # the way out takes less than what leads to it
+  # the default route is the first row, below the titles
+  if ((getline line <"/proc/net/route") > 0 && (getline line <"/proc/net/route") > 0 && split(line, word) && \
+    word[2] == "00000000" && word[8] == "00000000") least = ROW[at word[1] "/mtu", 1] + 0
+  close("/proc/net/route")
+  if (least) for (path in ROWS) if (path ~ /^\/sys\/class\/net\/[^\/]+\/mtu$/ && ROW[path, 1] + 0 > least) {
+    split(path, part, "/")
+    if (!(part[5] in drivers) && part[5] != "lo") return 1
+  }
+  return 0
+}
+function links_clamp(   got, line, word, tables) {
+  while ((got = (getline line <"/proc/modules")) > 0) {
+    split(line, word)
+    if (word[1] == "xt_TCPMSS" && word[3] > 0) { close("/proc/modules"); say("mss clamped"); return "" }
+    if (word[1] == "nf_tables" && word[3] > 0) tables = " /rules"
+  }
+  close("/proc/modules")
+  if (got < 0) return " /rules" # a kernel without modules: there is none to load
+  if (tables == "") say("mss free")
+  return tables
+}
+function links_told(path, key, link,   k) {
+  for (k = 1; k <= ROWS[path]; k++) if (index(ROW[path, k], key) == 1) {
+    say("l " link " -> " substr(ROW[path, k], length(key) + 1)); return
+  }
+}

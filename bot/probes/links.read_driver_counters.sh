@@ -1,0 +1,25 @@
+
+for name in $PLAN; do
+  if [ "$name" = /rules ]; then
+    find_savers ip; ! command -v nft >/dev/null || modern='nft list ruleset'
+    [ -n "$modern" ] && rules=$($modern) || continue
+    [ -z "$legacy" ] || rules=$rules$($legacy) || continue
+    case $rules in *" maxseg size set "* | *'"TCPMSS"'* | *" TCPMSS "*) echo "mss clamped" ;; *) echo "mss free" ;; esac
+    continue
+  fi
+  command -v ethtool >/dev/null || continue
+  at=/sys/class/net/$name/statistics
+  ethtool -S "$name" | {
+    short=
+    while read -r key value; do
+      case $key in
+        stop_queue: | wake_queue: | tx_no_space: | tx_busy: | vf_tx_dropped: | tx_queue_*_packets: | *_allowance_*:)
+          printf '%s/%s%s\n' "$at" "$key" "$value" ;;
+        rx_no_buffers_posted\[* | rx_queue_drop_cnt\[*) short=$(( ${short:-0} + value )) ;;
+        pkts) case $value in "rx OOB: "*) short=$(( ${short:-0} + ${value##* } )) ;; esac ;;
+      esac
+    done
+    [ -z "$short" ] || printf '%s/rx_out_of_buffers:%s\n' "$at" "$short"
+  }
+done
+:

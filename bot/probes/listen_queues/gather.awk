@@ -1,0 +1,37 @@
+
+function listen_queues(   i, k, id, word, before, again, four, six, made, open, reset, most, drops, never, path, n) {
+  for (k = 1; k <= LINES; k++) {
+    split(CARRIED[k], word)
+    if (word[1] == "drops") before[word[2]] = word[3]
+    if (word[1] == "waiting") again[word[2]] = 1
+  }
+  for (i = 1; i <= SPACES; i++) {
+    id = ID[i]; path = net(i, "netstat")
+    drops = counter(path, "TcpExt", "ListenOverflows") "/" counter(path, "TcpExt", "ListenDrops")
+    never = drops == "0/0"
+    if (SAMPLE > 1) {
+      if (id in again || (id in before ? before[id] : "0/0") != drops) ask((never ? "peep " : "enter ") id " " PID[i])
+      continue
+    }
+    if (!never) carry("drops " id " " drops)
+    four = listen_queues_used(net(i, "sockstat")); six = listen_queues_used(net(i, "sockstat6"))
+    if (!(four + six)) continue
+    ask("used " id " " PID[i] ":" four + six)
+    if (i == OWN) { ask((never ? "peep " : "enter ") id " " PID[i]); continue }
+    # a queue that overflows in bursts may be empty just now, and its owner is looked up after this look alone
+    if (!never && ++n <= BURSTS) { ask("enter " id " " PID[i]); continue }
+    # who waits was made here, and is established or was reset: with fewer there is no queue worth a look
+    path = net(i, "snmp"); made = counter(path, "Tcp", "PassiveOpens")
+    open = counter(path, "Tcp", "CurrEstab"); reset = counter(path, "Tcp", "EstabResets"); most = MATTERS + 1
+    if (open != "" && reset != "") most = open + reset
+    if (made != "" && made < most) most = made
+    if (most <= MATTERS && never) continue
+    # with as many as that at one listener its queue may be as good as full, and where it once was, with one
+    k = never ? MATTERS + 1 : 1
+    ask("wait" (four + reset > k ? "4" : "") (six + reset > k ? "6" : "") ":" k " " id " " PID[i])
+  }
+}
+function listen_queues_used(path,   k, word, used) {
+  for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^TCP6?: inuse / && split(ROW[path, k], word)) used += word[3]
+  return used + 0
+}

@@ -1,0 +1,61 @@
+
+# `state listening`, not `-l`: the latter makes the kernel walk the table of connections, too
+look() { # how, namespace, pid
+  how=$1; shift
+  enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
+  # -e tells whose a socket is, and costs more than all the rest
+  if [ "$how" = peep ] && rows=$($enter ss -HOtnm state listening 2>/dev/null); then
+    case $nl$rows in *"$nl"[1-9]*) ;; *) printf 'in %s\n%s\n' "$1" "$rows"; return ;; esac
+  fi
+  read -r up rest </proc/uptime
+  rows=$($enter ss -HOtnem state listening 2>/dev/null) || rows=$($enter ss -tnem state listening) || {
+    barred "$1" "$2" || exit 1
+    return 0
+  }
+  printf 'in %s %s\n%s\n' "$1" "$up" "$rows"
+  [ "$SAMPLE" != LAST ] || waits "$1" "$2"
+}
+tables=
+set -- $PLAN
+while [ $# -ge 3 ]; do
+  case $1 in wait4*) tables="$tables /proc/$3/net/tcp ${1#*:}" ;; esac
+  case $1 in wait6:* | wait46:*) tables="$tables /proc/$3/net/tcp6 ${1#*:}" ;; esac
+  shift 3
+done
+crowd=
+[ -z "$tables" ] || heads $tables
+all=$(
+  set -- $PLAN
+  while [ $# -ge 3 ]; do
+    case $1 in
+      enter | peep) look "$1" "$2" "$3" ;;
+      wait*) case $crowd in *" /proc/$3/net/tcp "* | *" /proc/$3/net/tcp6 "*) look enter "$2" "$3" ;; esac ;;
+    esac
+    shift 3
+  done
+) || exit
+printf '%s\n' "$all"
+[ "$SAMPLE" != LAST ] || for pid in $(busy_servers "$all"); do (print_server_config "$pid"); done
+[ "$SAMPLE" = 1 ] || exit 0
+{ printf '%s\n' "$PLAN"; printf '%s\n' "$all"; } | awk '
+  $1 == "enter" || $1 == "peep" || $1 ~ /^wait/ { next }
+  $1 == "used" { split($3, part, ":"); pid[$2] = part[1]; used[$2] = part[2]; next }
+  $1 == "in" { id = $2; up = $3; next }
+  ($1 ~ /^[1-9]/ || $1 == "LISTEN" && $2 > 0) && !(id in told) { told[id] = 1; print "waiting", id, "-" }
+  /^[0-9]|^LISTEN/ {
+    known[id]++; at = $1 == "LISTEN" ? 2 : 1
+    local = $(at + 2); port = local; sub(/.*:/, "", port)
+    if ($at > MATTERS) { queue[id " " port] += $at; looked[id " " port] = up }
+    # for `certificates`
+    if (id == ENVIRON["NETNS_SELF"] && port ~ /TLS/ && !(port in tls)) { tls[port] = 1; print "tls", port, local }
+  }
+  match($0, / ino:[0-9]+/) {
+    inode = substr($0, RSTART + 5, RLENGTH - 5); print "listens", id, inode
+    at = $1 == "LISTEN" ? 2 : 1
+    if ($at > 0 && $at >= 0.8 * $(at + 1)) print "queued", id, inode
+  }
+  END {
+    print "looked"; for (id in used) if (used[id] > known[id]) print "connected", id, pid[id]
+    for (port in queue) if (ports++ < PORTS) print "queue", port, queue[port], looked[port]
+  }' >&4
+:

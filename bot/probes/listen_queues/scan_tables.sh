@@ -1,0 +1,42 @@
+
+waits() { # table, how many; whether as many wait at one of the listeners
+  # They stand before the connections, and read takes one row at a time from the kernel, which would walk the machine's
+  # whole table for more. Half-open ones stand among them on kernels before 4.4.
+  rows=0
+  while read -r slot local peer state queues rest; do
+    case $state in
+      0A) [ $(( 0x${queues#*:} )) -lt "$2" ] || return 0 ;;
+      03) [ $rows -lt 300 ] || return 0 ;;
+      st | rem_address | local_address) ;;
+      *) return 1 ;;
+    esac
+    rows=$(( rows + 1 ))
+  done <"$1"
+  return 1
+}
+heads() { # table, how many, ...: puts into $crowd the tables with a listener at which as many wait
+  crowd=' ' table= paths=
+  for word in "$@"; do case $word in /*) paths="$paths $word" ;; esac; done
+  set -f; IFS=$nl
+  for line in $(unset IFS; head -c HEAD $paths /dev/null 2>/dev/null) '==>  <=='; do
+    case $line in
+      "==> "*)
+        while [ -n "$table" ] && [ $# -gt 2 ] && [ "$1" != "$table" ]; do shift 2; done # tables that are gone
+        [ "$1" != "$table" ] || { unset IFS; reached "$2" && crowd="$crowd$table "; IFS=$nl; }
+        table=${line#==> } table=${table% <==} most=0 size=0 over= ;;
+      *) size=$(( size + ${#line} + 1 )); [ -n "$over" ] || { IFS=' '; row $line; IFS=$nl; } ;;
+    esac
+  done
+  set +f; unset IFS
+}
+row() { # its words; without a sixth it was cut
+  case $4${6:+.} in
+    0A.) n=$(( 0x${5#*:} )); [ $n -le $most ] || most=$n ;;
+    03. | st. | '' | *[!.]) ;;
+    *) over=yes ;;
+  esac
+}
+reached() { # how many; a table that was cut within its listeners, or among half-open ones, is read on
+  [ "$most" -lt "$1" ] || return 0
+  [ -z "$over" ] && [ $size -ge HEAD ] && waits "$table" "$1"
+}

@@ -1,0 +1,28 @@
+
+function next_hops(   i, k, word, watched, before, four, six) {
+  spaces()
+  for (k = 1; k <= LINES; k++) {
+    split(CARRIED[k], word)
+    if (word[1] == "unresolved") { watched = 1; before[word[2], word[3]] = 1 }
+    if (word[1] == "unreached") before[word[2]] = word[3]
+  }
+  if (SAMPLE == 1) carry("unresolved")
+  for (i = 1; i <= SPACES; i++) {
+    four = i == OWN || counter(net(i, "snmp"), "Icmp", "OutDestUnreachs") > 0 ? next_hops_four(i, before, watched) : ""
+    six = counter6(net(i, "snmp6"), "Icmp6OutDestUnreachs") + 0
+    if (SAMPLE == 1) { if (six > 0) carry("unreached " ID[i] " " six); continue }
+    six = six > (i == OWN ? 0 : before[ID[i]] + 0)
+    if (four != "" || six) ask(ID[i] " " PID[i] " " (four == "" ? "-" : four) " " (six ? "yes" : "-"))
+  }
+}
+function next_hops_four(i, before, watched,   path, line, word, n, found) { # those unresolved in both looks
+  path = net(i, "arp")
+  while ((getline line <path) > 0) {
+    split(line, word)
+    if (word[3] != "0x0" || n++ >= 100) continue
+    if (SAMPLE == 1) carry("unresolved " ID[i] " " word[1])
+    else if (!watched || (ID[i], word[1]) in before) found = found "," word[1]
+  }
+  close(path)
+  return substr(found, 2)
+}

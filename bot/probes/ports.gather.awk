@@ -1,0 +1,22 @@
+
+function ports(   i, n, at, range, word) {
+  spaces()
+  at = "/proc/sys/net/ipv4/"
+  for (i = 1; i <= SPACES; i++) {
+    n = ports_used(net(i, "sockstat")) + ports_used(net(i, "sockstat6"))
+    if (i != OWN) { if (n >= INSIDE) ask("enter " PID[i] " " n); continue }
+    if (n < FEW) continue
+    range = ports_range(PID[i], ROW[at "ip_local_port_range", 1], ROW[at "ip_local_reserved_ports", 1], \
+      ROW[at "tcp_tw_reuse", 1], ROW[at "tcp_timestamps", 1], n)
+    if (range == "") continue
+    split(range, word); say("range " range)
+    if (n * 2 >= word[4]) ask("look " range)
+  }
+}
+function ports_used(path,   k, i, n, word, used) {
+  for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^TCP6?: /) {
+    n = split(ROW[path, k], word)
+    for (i = 2; i < n; i += 2) if (word[i] == "inuse" || word[i] == "tw") used += word[i + 1]
+  }
+  return used + 0
+}

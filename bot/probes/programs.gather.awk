@@ -1,0 +1,43 @@
+
+function programs(   k, n, pid, word, path, user, key, m, row, count, first, last, least, oldest, told) {
+  path = "/proc/owner"
+  for (k = 1; k <= ROWS[path]; k++) { split(ROW[path, k], word); user[substr(word[2], 7)] = word[1] }
+  n = processes()
+  for (k = 1; k <= n; k++) {
+    pid = PROC[k]
+    # neither zombies nor kernel threads (PF_KTHREAD)
+    if (!(pid in user) || split(AFTER[pid], word) < 20 || word[1] ~ /[ZX]/ || int(word[7] / 2097152) % 2) continue
+    key = user[pid] "\t" programs_group("/proc/" pid "/cgroup") "\t" NAME[pid]
+    if (!(key in count)) { row[++m] = key; first[key] = last[key] = word[20]; oldest[key] = pid }
+    count[key]++
+    if (word[20] + 0 < first[key] + 0) { first[key] = word[20]; oldest[key] = pid }
+    if (word[20] + 0 > last[key] + 0) last[key] = word[20]
+    path = "/proc/" pid "/limits"
+    if (split(ROW[path, 1], word) < 5) continue
+    if (!(key in least) || word[4] + 0 < least[key] + 0) least[key] = word[4] + 0
+  }
+  say("programs " m + 0)
+  programs_users(row, m)
+  for (k = 1; k <= 2 * m; k++) { # those of the host first
+    key = row[k > m ? k - m : k]; pid = oldest[key]
+    if ((k > m) != (key ~ /docker|kubepods|containerd|libpod|crio|lxc|machine\.slice/) || told++ >= SHOWN) continue
+    say("run " count[key] " " pid " " first[key] " " last[key] " " (key in least ? least[key] : "-") " " key)
+    if (length(NAME[pid]) >= 15) ask("/proc/" pid "/exe")
+    if (k > m) ask("/proc/" pid "/ns/net")
+  }
+}
+function programs_users(row, m,   k, line, word, uid) {
+  for (k = 1; k <= m; k++) { split(row[k], word, "\t"); uid[word[1]] = 1 }
+  while ((getline line <"/etc/passwd") > 0) if (split(line, word, ":") > 3 && word[3] in uid) {
+    say("user " word[3] " " word[1]); delete uid[word[3]]
+  }
+  close("/etc/passwd")
+}
+function programs_group(path,   k, line, found) { # the line that names the unit or container
+  for (k = 1; k <= ROWS[path]; k++) {
+    line = ROW[path, k]
+    if (line ~ /^0::\/./ || line ~ /:name=systemd:\/./) return line
+    if (line ~ /:\/./) found = line
+  }
+  return found
+}

@@ -1,0 +1,27 @@
+
+function routes(   i, gateways) {
+  spaces()
+  for (i = 1; i <= SPACES; i++) {
+    if (routes_four(net(i, "route")) && gateways++ < 2) carry("gateway " ID[i])
+    routes_six(net(i, "ipv6_route"))
+  }
+}
+function routes_four(path,   got, line, word, told, gateway) {
+  while ((got = (getline line <path)) > 0) {
+    split(line, word)
+    if (word[1] == "Iface") continue
+    if (word[2] == "00000000" && word[3] != "00000000") gateway = 1
+    if (word[2] == "00000000" && word[8] == "00000000" || word[4] ~ /^0[2367ABEFabef]..$/) {
+      say(path ":" word[1] " " word[2] " " word[3] " " word[4] " " word[7] " " word[8] " " word[9])
+    } else if (!(word[1] in told)) say(path ":" word[1])
+    told[word[1]] = 1
+  }
+  close(path)
+  if (!got) say(path ":Iface")
+  return gateway
+}
+function routes_six(path,   line, word) {
+  while ((getline line <path) > 0) if (line ~ /^0+ 00 / && split(line, word) && word[10] != "lo")
+    say(path ":" word[10] " " word[5] " " word[6] " " word[9])
+  close(path)
+}

@@ -1,0 +1,77 @@
+
+function silent_peers(   i, path, open, again, word, six) {
+  for (i = 1; i <= SPACES; i++) {
+    again = counter(net(i, "netstat"), "TcpExt", "TCPTimeouts")
+    path = net(i, "snmp"); open = counter(path, "Tcp", "CurrEstab")
+    if (again == "" || open == "") continue # its last process ended
+    silent_peers_read++
+    if (again < 3 || open + counter(path, "Tcp", "ActiveOpens") == 0) continue
+    open -= silent_peers_look(i, "tcp", open > 2000)
+    six = 0; path = net(i, "sockstat6"); if (split(ROW[path, 1], word) && word[1] == "TCP6:") six = word[3]
+    if (open > 0 && six > 0) silent_peers_look(i, "tcp6", open > 2000)
+  }
+  say("read " silent_peers_read + 0)
+  silent_peers_tell(0); silent_peers_tell(1)
+  if (silent_peers_more) say("more " silent_peers_more)
+}
+function silent_peers_look(i, name, many,   path, pick, line, got, word, part, tries, serves, open, key, age, ours, n) {
+  path = net(i, name) # of a long list, grep picks the same rows in a fraction of the time
+  pick = "grep -sE ' 0(A [0-9A-F]+:[0-9A-F]+|[128] [0-9A-F]+:[0-9A-F]+ 0[14]:[0-9A-F]+) ' " path
+  while ((got = many ? (pick | getline line) : (getline line <path)) > 0) {
+    if (line ~ / 0A [0-9A-F]+:[0-9A-F]+ /) { split(line, word); serves[substr(word[2], length(word[2]) - 3)] = 1 }
+    if (line ~ / 0[18] [0-9A-F]+:[0-9A-F]+ /) open++
+    if (line !~ / 0[128] [0-9A-F]+:[0-9A-F]+ 0[14]:/) continue
+    split(line, word); split(word[6], part, ":")
+    tries = part[1] == "01" ? silent_peers_hex(word[7]) : word[9] + 0
+    if (!tries) continue
+    age = silent_peers_age(part[1], tries, word[13], silent_peers_hex(part[2]))
+    ours = substr(word[2], length(word[2]) - 3) in serves; n = length(word[3]) - 3
+    key = ID[i] " " substr(word[3], 1, n - 2) " " substr(word[ours ? 2 : 3], length(word[ours ? 2 : 3]) - 3) " " ours
+    if (!(key in silent_peers_age_of)) { silent_peers_key[++silent_peers_keys] = key; silent_peers_age_of[key] = -1 }
+    if (word[4] == "02") silent_peers_connects[key]++
+    else {
+      silent_peers_open[key]++; split(word[5], part, ":"); silent_peers_bytes[key] += silent_peers_hex(part[1])
+    }
+    if (age > silent_peers_age_of[key]) {
+      silent_peers_age_of[key] = age; silent_peers_tries[key] = tries; silent_peers_local[key] = word[2]
+    }
+  }
+  close(many ? pick : path)
+  if (got < 0 && (getline line <net(i, "snmp")) > 0) say("barred " ID[i]) # and its last process has not ended
+  return open + 0
+}
+function silent_peers_age(timer, tries, wait, left,   first, k, age) { # at least
+  first = wait + 0
+  if (timer == "01") {
+    if (first > 12000) first = 12000
+    for (k = 0; k < tries; k++) first /= 2
+    if (wait >= 12000 && first < 20) first = 20
+  }
+  for (k = 0; k <= tries; k++) { age += first < 12000 ? first : 12000; first *= 2 }
+  return age > left ? age - left : 0
+}
+function silent_peers_hex(text,   k, n) {
+  for (k = 1; k <= length(text); k++) n = n * 16 + index("0123456789ABCDEF", substr(text, k, 1)) - 1
+  return n + 0
+}
+function silent_peers_address(text,   k, word, out) { # of words in the order of the processor
+  sub(/^0000000000000000FFFF0000/, "", text)
+  for (k = 1; k < length(text); k += 8) {
+    word = substr(text, k, 8); word = substr(word, 7) substr(word, 5, 2) substr(word, 3, 2) substr(word, 1, 2)
+    out = out (k > 1 ? ":" : "") substr(word, 1, 4) ":" substr(word, 5)
+  }
+  if (length(text) > 8) return out
+  for (k = 1; k < 8; k += 2) text = text (k > 1 ? "." : " ") silent_peers_hex(substr(word, k, 2))
+  return substr(text, 10)
+}
+function silent_peers_tell(clients,   k, key, word, at) {
+  for (k = 1; k <= silent_peers_keys; k++) {
+    key = silent_peers_key[k]
+    if (substr(key, length(key)) != clients) continue
+    if (silent_peers_told++ >= SHOWN) { silent_peers_more++; continue }
+    split(key, word, " "); split(silent_peers_local[key], at, ":")
+    say(sprintf("peer %s %s %d %d %d %d %.0f %d %.0f %s %d", word[1], silent_peers_address(word[2]), \
+      silent_peers_hex(word[3]), clients, silent_peers_open[key], silent_peers_connects[key], silent_peers_bytes[key], \
+      silent_peers_tries[key], silent_peers_age_of[key], silent_peers_address(at[1]), silent_peers_hex(at[2])))
+  }
+}

@@ -1,0 +1,43 @@
+
+command -v ss >/dev/null || exit 0
+held=$(
+  set -- $PLAN
+  while [ $# -ge 2 ]; do
+    enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
+    echo "in $1"; $enter ss -tanmpe || barred "$1" "$2" || exit
+    shift 2
+  done | awk '
+    $1 == "in" { id = $2; next }
+    $1 == "barred" { print; next }
+    broken != "" { $0 = broken $0; broken = "" }
+    /users:\(\(/ && !/,pid=[0-9]+,fd=/ { broken = $0 " "; next } # a line break in the name of the process
+    /^[A-Z]/ && $1 != "State" {
+      state = $1; pid = 0; row = $0
+      if (sub(/^.*,pid=/, "", row)) pid = row + 0
+      else if (/ ino:[1-9]/) pid = -1 # somebody has it open whom this login cannot see
+      key = id " " pid; sockets[key]++
+      if (state == "CLOSE-WAIT") waiting[key]++
+    }
+    match($0, /skmem:\([^()]*\)/) {
+      n = split(substr($0, RSTART + 7, RLENGTH - 8), part, ",")
+      for (i = 1; i <= n; i++) {
+        if (part[i] ~ /^r[0-9]/) { unread[key] += substr(part[i], 2); all[key] += substr(part[i], 2) }
+        if (part[i] ~ /^w[0-9]/) { unsent[key] += substr(part[i], 2); all[key] += substr(part[i], 2) }
+        if (part[i] ~ /^f[0-9]/) all[key] += substr(part[i], 2)
+      }
+    }
+    END {
+      for (least = 1; ; least *= 2) {
+        n = 0; for (key in all) if (all[key] >= least) n++
+        if (n <= 30) break
+      }
+      for (key in all) if (all[key] >= least)
+        printf "holds %s %d %d %d %d %d\n", key, sockets[key], all[key], unread[key], unsent[key], waiting[key]
+    }') || exit 0
+printf '\n%s\n' "$held"
+files=
+set -- $held
+while [ "${1-}" = barred ]; do shift 2; done
+while [ $# -ge 8 ]; do files="$files /proc/$3/stat /proc/$3/cgroup"; shift 8; done
+grep -sH '' $files /dev/null
+:

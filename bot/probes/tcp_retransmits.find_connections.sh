@@ -1,0 +1,31 @@
+
+# two packets of each size; whoever answers one of them is reached
+echo_of() { # namespace, address, size of the packet with its headers
+  family=-4; head=28; case $2 in *:*) family=-6; head=48 ;; esac
+  said=$($enter ping $family -n -q -c 2 -i 0.3 -W 1 -M do -s $(( $3 - head )) "$2" 2>&1); status=$?
+  case $said in *'essage too long'*) status=2 ;; *transmitted*) ;; *) status=2 ;; esac
+  echo "echo $1 $2 $3 $status"
+}
+set -- $PLAN
+while [ $# -ge 2 ]; do
+  enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
+  rows=$($enter ss -HOtino state connected 2>/dev/null || $enter ss -tino state connected) || {
+    barred "$1" "$2" || exit 1
+    rows=
+  }
+  rows=$(printf '%s\n' "$rows" | grep -v '^State' | awk -v id="$1" -v shown=$shown '@FOUND@')
+  printf '%s\n' "$rows"
+  # established, sent again three times and more, and more waiting than one segment holds
+  for path in $(printf '%s\n' "$rows" | awk '
+    $1 == "row" && $3 == "ESTAB" && $7 >= 3 && $4 >= $9 && $9 > 0 && $10 >= 576 {
+      peer = $6; sub(/:[0-9]+$/, "", peer); gsub(/[][]/, "", peer); sub(/^::ffff:/, "", peer)
+      if (!((peer) in told) && n++ < 3) { told[peer] = 1; print peer "," $10 }
+    }'); do
+    command -v ping >/dev/null || { echo "echo $1 ${path%,*} ${path#*,} 127"; continue; }
+    echo_of "$1" "${path%,*}" "${path#*,}" &
+    echo_of "$1" "${path%,*}" 84 &
+  done
+  wait
+  shift 2
+done
+:

@@ -1,0 +1,22 @@
+
+function tcp_retransmits(   i, path, again, before, word, open) {
+  spaces()
+  for (i = 1; i <= LINES; i++) { split(CARRIED[i], word); if (word[1] == "resent") before[word[2]] = word[3] }
+  for (i = 1; i <= SPACES; i++) {
+    path = net(i, "snmp"); again = counter(path, "Tcp", "RetransSegs") + 0
+    if (SAMPLE == 1) { if (again > 0) carry("resent " ID[i] " " again); continue }
+    open = counter(path, "Tcp", "CurrEstab")
+    if (again - before[ID[i]] >= (open > 2000 ? 3 : 1) || i == OWN && again && open <= 2000 && \
+      tcp_retransmits_waits(i, open)) ask(ID[i] " " PID[i])
+  }
+}
+function tcp_retransmits_waits(i, open,   k, path, line, word, found) { # sent again three times and more
+  for (k = 0; k < 2 && open > 0 && !found; k++) { # reading a table takes long: not another one if all were in the first
+    path = net(i, k ? "tcp6" : "tcp")
+    while (!found && (getline line <path) > 0) if (line ~ / 01 [0-9A-F]+:[0-9A-F]+ 0/) {
+      open--; found = split(line, word) && word[6] ~ /^01:/ && word[7] >= "00000003"
+    }
+    close(path)
+  }
+  return found
+}

@@ -1,0 +1,34 @@
+
+function tracked_flows(   i, path, at, size, hint, short, long, line, rows, n, mute, idle, who, before,
+    answers, more, word) {
+  at = "AT"; size = ROW[at "count", 1] + 0; short = ROW[at "udp_timeout", 1] + 0
+  long = ROW[at "udp_timeout_stream", 1] + 0
+  if (!size) { say("size 0"); return }
+  for (i = 1; i <= LINES; i++) if (split(CARRIED[i], word) && word[1] == "datagrams") {
+    before[word[2]] = word[3]; answers[word[2]] = word[4]
+  }
+  for (i = 1; i <= SPACES; i++) {
+    path = net(i, "snmp")
+    hint += tracked_flows_unheard(ID[i], counter(path, "Udp", "OutDatagrams") + 0,
+      counter(path, "Udp", "InDatagrams") + 0, before, answers)
+    # for others, the host itself tells them that it could not deliver
+    if (i == OWN)
+      hint += tracked_flows_unheard("lost", counter(path, "Icmp", "OutDestUnreachs") + 0, 0, before, answers)
+  }
+  if (SAMPLE == 1) return
+  say("size " size)
+  if (size > SMALL && !hint) return
+  path = "/proc/net/nf_conntrack"; hint = hint > 0
+  while (rows < MOST && (more = (getline line <path)) > 0) {
+    rows++; tracked_flows_row(line, short, long, hint, n, mute, idle, who)
+  }
+  close(path)
+  if (more < 0) { ask("list " short " " long " " hint); return }
+  if (rows == MOST) say("cut")
+  tracked_flows_tell(hint, n, mute, idle, who)
+}
+function tracked_flows_unheard(id, sent, heard, before, answers) { # somebody sent during the visit, and nobody answered
+  if (SAMPLE > 1) return sent > before[id] + 0 && heard == answers[id] + 0
+  if (sent) carry("datagrams " id " " sent " " heard)
+  return 0
+}

@@ -1,0 +1,35 @@
+
+has() { command -v "$1" >/dev/null; }
+loaded() { [ ! -e /proc/modules ] || grep -q "^$1 " /proc/modules; }
+case $PLAN in list*)
+  has conntrack && loaded nf_conntrack_netlink || { echo unlisted; exit 0; }
+  set -- $PLAN
+  found=$({ conntrack -L -f ipv4 -p udp -o extended 2>/dev/null || echo unlisted; } | head -n $most |
+    awk -v short="$2" -v long="$3" -v hint="$4" "$rows"'
+      function say(text) { print text }
+      function ask(text) { }
+      $1 == "unlisted" { print; exit }
+      { tracked_flows_row($0, short, long, hint, n, mute, idle, who) }
+      END { if (NR == '$most') print "cut"; tracked_flows_tell(hint, n, mute, idle, who) }')
+  [ -n "$found" ] || exit 0
+  printf '%s\n' "$found"
+  case $found in *unlisted*) exit 0 ;; esac
+  PLAN=$(printf '%s\n' "$found" | awk '$1 == "flow" { print $3, $4 }') ;;
+esac
+! has conntrack || echo command
+# whether every rule that could translate a flow is read below
+find_savers ip
+{ grep -qs '^nat$' /proc/net/ip_tables_names && [ -z "$legacy" ]; } ||
+  { loaded nf_tables && ! has nft; } || [ -e /proc/net/ip_vs ] || echo 'all rules'
+{
+  [ -z "$legacy" ] || ! grep -qs '^nat$' /proc/net/ip_tables_names || $legacy -t nat || echo unread
+  ! loaded nf_tables || if has nft; then nft list ruleset; else [ -z "$modern" ] || $modern -t nat; fi || echo unread
+} 2>/dev/null | awk -v plan="$(echo $PLAN)" '
+  BEGIN { n = split(plan, word); for (i = 1; i < n; i += 2) { port[word[i]]; address[word[i + 1]] } }
+  function tell() { if (++told > '$rules') { print "rules cut"; exit } print "rule " substr($0, 1, 600) }
+  $0 == "unread" { print "rules cut"; exit }
+  /REDIRECT|redirect|NETMAP|\.[0-9]+-[0-9]+\./ { tell(); next } # of the host itself, or of a range
+  {
+    for (a in address) if (index($0, a)) { tell(); next }
+    if (/udp/) for (p in port) if (index($0, p)) { tell(); next }
+  }'

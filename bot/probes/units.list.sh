@@ -1,0 +1,14 @@
+
+set -f; set -- $PLAN; set +f
+how=$1; shift
+case $how in
+  systemd)
+    systemctl --no-pager show '*.service' '*.socket' -p Id -p ActiveState -p MainPID -p InvocationID \
+      -p ActiveEnterTimestampMonotonic -p CanReload -p Listen -p Backlog -p Triggers -p Accept \
+      -p Type -p KillMode -p RefuseManualStart -p RefuseManualStop || echo unread
+    echo; echo ---
+    grep -sHE '^(0:|[0-9]+:name=systemd):.*\.service' /proc/[0-9]*/cgroup ;;
+  files) list_processes ;;
+esac
+[ $# != 4 ] || follow_way_in "$@"
+:

@@ -1,0 +1,6 @@
+
+function veths(   k, path) {
+  spaces(); path = "/proc/self/mountinfo"
+  for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /\/netns\/.* - nsfs /) { ask("named"); return }
+  say("")
+}

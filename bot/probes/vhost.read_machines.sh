@@ -1,0 +1,30 @@
+
+set -- /sys/class/net/*/tun_flags
+tap=no; [ ! -e "$1" ] || tap=yes
+used=no
+if [ -e /dev/kvm ]; then
+  used=yes
+  # a module in use counts its machines; where it is built in nothing is counted
+  for module in kvm_intel kvm_amd; do
+    [ ! -r /sys/module/$module/refcnt ] || { read -r n </sys/module/$module/refcnt; [ "$n" -gt 0 ] || used=no; }
+  done
+fi
+[ $used = yes ] || [ $tap = yes ] || { echo absent; exit 0; }
+fds=
+for pid in $PLAN; do fds="$fds /proc/$pid/fd"; done
+if [ -e /dev/vhost-net ]; then echo device; else echo "module $(module_state vhost_net)"; fi
+[ ! -d /sys/module/vhost_net ] || echo loaded
+for pid in $PLAN; do
+  case " $NETNS_CLOSED " in *" $pid "*) echo "closed $pid"; continue ;; esac
+  echo "machine $pid"
+  # the rest of a command line may hold secrets
+  tr '\000' '\n' <"/proc/$pid/cmdline" | awk '
+    wanted { print last, substr($0, 1, 400) }
+    { last = $0; wanted = last ~ /^-(-?netdev|-?net|-?nic|-?device|-?name)$/ }' |
+    grep -E '^--?(name|nic|net|netdev) |virtio-net|netdev'
+done
+ls -ln $fds 2>/dev/null | awk '
+  /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); pid = part[3] }
+  $NF == "/dev/vhost-net" { count[pid]++ }
+  END { for (pid in count) print "opened", pid, count[pid] }'
+:
