@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from bot.adapters.store import summarize_store
+from bot.adapters.store.tables import SCHEMA
 from bot.core.errors import ConfigError
 from tests.adapters.store.old import old_store
 from tests.cli.conftest import Netdiag
@@ -19,7 +20,7 @@ def logged_kinds(netdiag: Netdiag) -> list[str]:
 def test_a_backup_is_restored_and_the_log_verifies(netdiag: Netdiag, tmp_path: Path) -> None:
     done = netdiag("backup", tmp_path / "b.tar")
     assert done.exit_code == 0
-    assert "schema 4, 1 log entries, without audit.key: back that up separately" in done.stdout
+    assert f"schema {SCHEMA}, 1 log entries, without audit.key: back that up separately" in done.stdout
     done = netdiag("restore", tmp_path / "b.tar")
     assert done.exit_code == 0, done.exception
     assert "restored, 1 log entries verified; the previous store is in" in done.stdout
@@ -36,7 +37,7 @@ def test_doctor_tells_size_room_and_the_last_backup(netdiag: Netdiag, tmp_path: 
     netdiag("backup", tmp_path / "b.tar", "--with-key")
     told = " ".join(netdiag("doctor", "none").stdout.split())
     assert f"{tmp_path / 'b.tar'}" in told
-    assert "schema 4," in told
+    assert f"schema {SCHEMA}," in told
     assert "GB free" in told
 
 

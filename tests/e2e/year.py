@@ -21,6 +21,7 @@ from typing import Any
 
 from bot import actions, probes
 from bot.adapters.files.playbooks.load import load_playbooks
+from bot.adapters.store.tables import SCHEMA
 from tests import quick_start
 from tests.adapters.ssh import servers
 from tests.adapters.store import databases
@@ -136,7 +137,7 @@ class Year:
         self.state.rename(self.place / "store of now")
         old_store(self.state, 3)
         self.follow("sweeps.md", "netdiag sweep fleet --once", status=READ)
-        self.follow("upgrade.md", "netdiag doctor none", status=READ, told="schema 4")
+        self.follow("upgrade.md", "netdiag doctor none", status=READ, told=f"schema {SCHEMA}")
         self.follow("restore.md", "netdiag audit verify")
         self.follow("upgrade.md", "cd /var/lib/netdiag", **{"/var/lib/netdiag": str(self.state)})
         with closing(sqlite3.connect(self.state / "netdiag.db")) as database:

@@ -18,7 +18,7 @@ from sqlalchemy import (
 
 from bot.adapters.store.times import Time
 
-SCHEMA = 4
+SCHEMA = 5
 """The schema version that this program reads and writes. A newer store is refused.
 
 Raise it once for each release that changes a table, or adds a field to a stored record: the release before would fail

@@ -1,6 +1,7 @@
 """Tests that an older store is upgraded once, completely or not at all, and that the log records it."""
 
 import asyncio
+import json
 import os
 import signal
 import sqlite3
@@ -26,7 +27,7 @@ from bot.core.audit import AuditEvent, LogState
 from bot.core.change.approval import ChangeState, Transitioned, approve_change
 from bot.core.change.policy import PolicyRule, RuleApproval
 from bot.core.faults.fault import FaultStage
-from bot.core.report.report import Risk, Status
+from bot.core.report.report import Finding, Report, Risk, Status
 from bot.engine.ports.store import JournalDown
 from tests.adapters.store.databases import open_new
 from tests.adapters.store.disk import remount, run_on_disk
@@ -87,6 +88,34 @@ async def test_what_people_did_with_the_first_release_goes_on(tmp_path: Path) ->
     assert [run.digest for run in await past.fires(whole=False) if run.digest] == [one.shorten() for one in digests]
     checked = await store.verify()
     assert (checked.verdict, checked.checked) == (LogState.OK, 20)
+    await store.close()
+
+
+async def test_a_store_of_0_2_0_opens_with_all_its_records_and_hashes(tmp_path: Path) -> None:
+    old_store(tmp_path, 4)
+    with closing(sqlite3.connect(tmp_path / "netdiag.db")) as database:
+        hashes = {
+            change: json.loads(text)["digest"] for change, text in database.execute("SELECT id, record FROM changes")
+        }
+        evidence = json.loads(database.execute("SELECT value FROM memory WHERE kind = 'sweep-evidence'").fetchone()[0])
+    now = datetime(2026, 12, 25, 21, 40, tzinfo=UTC)
+    store = await Store.open(tmp_path, FakeClock(now))
+    records = await store.list()
+    assert {record.change.id: record.change.digest for record in records} == hashes
+    assert [(record.state.value, len(record.change.later)) for record in records] == [
+        ("pending", 1), ("done", 0), ("done", 1), ("reverted", 0), ("reverted", 1), ("denied", 1),
+    ]  # fmt: skip
+    assert [(vote.person, vote.why) for vote in records[4].votes] == [("alice", "INC-1")]
+    assert Finding.model_validate(await store.recall("finding", records[0].change.id)).id == "value-wrong"
+    assert [host.status for host in Report.model_validate(evidence["report"]).hosts] == [Status.WARNING]
+    assert {fault.id for fault in await store.history.faults()} == {"queue-full", "host-unread"}
+    assert [len(run.digest.items) for run in await store.history.fires() if run.digest] == [1, 1, 1]
+
+    approved = await store.transact(records[0].change.id, lambda known: approve_change(known, slack(BOB), ground(now)))
+    assert approved.record.state is ChangeState.APPROVED
+    assert (await kinds(store))[-2:] == ["StoreUpgraded", "ChangeApproved"]
+    checked = await store.verify()
+    assert (checked.verdict, checked.checked, checked.signed) == (LogState.OK, 36, 36)
     await store.close()
 
 
