@@ -6,7 +6,7 @@ from typing import Any
 
 from bot.actions._sysctl_limits import MAX_NUMBER
 from bot.actions._sysctl_values import check_forbidden, check_value, parse_numbers
-from bot.actions._sysctl_words import BUFFER_SIZES, MEMORY_LIMITS, PORT_RANGE, find_choices
+from bot.actions._sysctl_words import BUFFER_SIZES, MEMORY_LIMITS, PORT_RANGE, find_values
 from bot.core.change.host_program import collapse_blanks
 from bot.core.playbook.lint_spelling import find_setting
 from bot.probes.sysctl_net import KEYS
@@ -58,7 +58,7 @@ def judge_offered_setting(given: Mapping[str, Any]) -> Mapping[str, str]:
 def _judge_value(key: str, value: str) -> str:
     if why := check_forbidden(key, "", value):
         return why
-    if find_choices(key):
+    if find_values(key):
         return check_value(key, value, value, None)
     numbers = parse_numbers(value)
     count, what = _COUNTS.get(key, (1, "one number"))

@@ -30,7 +30,7 @@ from bot.actions._sysctl_words import (
     PORT_RANGE,
     Choice,
     describe_choice,
-    find_choices,
+    find_values,
     format_size,
 )
 from bot.core.report.report import Risk
@@ -58,7 +58,7 @@ def check_forbidden(key: str, old: str, new: str) -> str:
 
 def check_value(key: str, old: str, new: str, sockets: SockstatFacts | None) -> str:
     """Why this value is unsafe on this machine; empty if it may be set."""
-    if choices := find_choices(key):
+    if choices := find_values(key):
         return _check_choice(key, new, choices)
     numbers, before = parse_numbers(new), parse_numbers(old)
     if not _is_numeric(key):
@@ -71,7 +71,7 @@ def check_value(key: str, old: str, new: str, sockets: SockstatFacts | None) -> 
 
 def describe_limits(key: str) -> str:
     """Which values may be asked for, in a few words. Empty if there is none."""
-    if choices := find_choices(key):
+    if choices := find_values(key):
         return " or ".join(
             one for one in choices if not (check_forbidden(key, "", one) or _check_choice(key, one, choices))
         )
@@ -87,7 +87,7 @@ def describe_limits(key: str) -> str:
 def describe_effect(key: str, old: str, new: str, sockets: SockstatFacts | None) -> tuple[Risk, str]:
     """The risk of going from one value to another, and what that does, in words."""
     risk, impact = next(((risk, why) for pattern, risk, why in RISKS if _fits(key, pattern)), _NO_EFFECT)
-    if choice := find_choices(key).get(new):
+    if choice := find_values(key).get(new):
         return risk, describe_choice(key, choice.impact)
     numbers, before = parse_numbers(new), parse_numbers(old)
     if not _is_numeric(key) or not numbers or len(numbers) != len(before):

@@ -16,14 +16,14 @@ _INTERFACES = {"all": "all interfaces", "default": "new interfaces"}
 
 
 @dataclass(frozen=True, slots=True)
-class Choice:
+class Value:
     """One value of a key that has only a few. `{interface}` is the interface that the key names."""
 
     does: str
     impact: str = "no traffic is interrupted"
 
 
-LIMITS: Mapping[str, str] = {
+NUMBER_EFFECTS: Mapping[str, str] = {
     SOMAXCONN: "Allows a listen backlog of up to {new} connections.",
     "net.core.netdev_budget": "A CPU processes up to {new} received packets per softirq run.",
     "net.core.netdev_budget_usecs": "A CPU processes received packets for up to {new} µs per softirq run.",
@@ -45,91 +45,89 @@ LIMITS: Mapping[str, str] = {
 }
 """The effect of each setting that is a single number, by key pattern."""
 
-CHOICES: Mapping[str, dict[str, Choice]] = {
+VALUES: Mapping[str, dict[str, Value]] = {
     "net.ipv4.ip_forward": {
-        "0": Choice(
+        "0": Value(
             "Disables IPv4 forwarding.", "pods, containers and other clients that route through this host are cut off"
         ),
-        "1": Choice(
+        "1": Value(
             "Enables IPv4 forwarding.", "packets are routed between all of its networks, as far as its firewall allows"
         ),
     },
     "net.ipv4.conf.*.forwarding": {
-        "0": Choice(
+        "0": Value(
             "Packets that arrive on {interface} are no longer forwarded.",
             "clients that route through {interface} are cut off",
         ),
-        "1": Choice(
+        "1": Value(
             "Packets that arrive on {interface} are forwarded.",
             "they can reach all of the host's networks, as far as its firewall allows",
         ),
     },
     "net.ipv4.tcp_mtu_probing": {
-        "0": Choice("Disables MTU probing.", "connections across an MTU black hole hang until they time out"),
-        "1": Choice(
+        "0": Value("Disables MTU probing.", "connections across an MTU black hole hang until they time out"),
+        "1": Value(
             "Enables MTU probing: a stalled connection retries with smaller segments.",
             "no traffic is interrupted, and other connections are not affected",
         ),
-        "2": Choice("Enables MTU probing for every new connection.", "new connections start with small segments"),
+        "2": Value("Enables MTU probing for every new connection.", "new connections start with small segments"),
     },
     "net.ipv4.tcp_syncookies": {
-        "0": Choice("Disables SYN cookies.", "no client can connect while a SYN queue is full"),
-        "1": Choice("Enables SYN cookies: clients can connect even when the SYN queue is full."),
-        "2": Choice(
-            "Sends every client a SYN cookie.", "clients without timestamps lose TCP options and may be slower"
-        ),
+        "0": Value("Disables SYN cookies.", "no client can connect while a SYN queue is full"),
+        "1": Value("Enables SYN cookies: clients can connect even when the SYN queue is full."),
+        "2": Value("Sends every client a SYN cookie.", "clients without timestamps lose TCP options and may be slower"),
     },
     "net.ipv4.tcp_tw_reuse": {
-        "0": Choice(
+        "0": Value(
             "Outgoing connections never reuse a port in TIME_WAIT.",
             "the host may run out of ephemeral ports, and new connections then fail",
         ),
-        "1": Choice("Outgoing connections can reuse a port that has been in TIME_WAIT for a second."),
-        "2": Choice(
+        "1": Value("Outgoing connections can reuse a port that has been in TIME_WAIT for a second."),
+        "2": Value(
             "Only loopback connections can reuse a port in TIME_WAIT.",
             "the host may run out of ephemeral ports, and new connections then fail",
         ),
     },
     "net.ipv4.tcp_tw_recycle": {
-        "0": Choice(
+        "0": Value(
             "Clients that share a NAT address can all connect.",
             "no traffic is interrupted; TIME_WAIT lasts a minute again",
         ),
-        "1": Choice("Connections leave TIME_WAIT sooner.", "some clients that share a NAT address cannot connect"),
+        "1": Value("Connections leave TIME_WAIT sooner.", "some clients that share a NAT address cannot connect"),
     },
     "net.ipv4.vs.expire_nodest_conn": {
-        "0": Choice(
+        "0": Value(
             "Packets for a removed real server are dropped until their IPVS entry expires.",
             "its clients hang until then",
         ),
-        "1": Choice(
+        "1": Value(
             "IPVS entries of a removed real server expire with the client's next packet.",
             "open TCP connections to a removed real server are reset",
         ),
     },
     "net.netfilter.nf_conntrack_tcp_be_liberal": {
-        "0": Choice("Out-of-window packets are marked INVALID and bypass NAT.", "they may reset their connection"),
-        "1": Choice("Out-of-window packets go through NAT and no longer reset their connection."),
+        "0": Value("Out-of-window packets are marked INVALID and bypass NAT.", "they may reset their connection"),
+        "1": Value("Out-of-window packets go through NAT and no longer reset their connection."),
     },
     "net.ipv4.tcp_abort_on_overflow": {
-        "0": Choice("Clients retry when the accept queue is full.", "they wait instead of failing immediately"),
-        "1": Choice("Clients are reset when the accept queue is full.", "a short overload resets client connections"),
+        "0": Value("Clients retry when the accept queue is full.", "they wait instead of failing immediately"),
+        "1": Value("Clients are reset when the accept queue is full.", "a short overload resets client connections"),
     },
     "net.ipv4.tcp_timestamps": {
-        "0": Choice(
+        "0": Value(
             "Disables TCP timestamps for new connections.",
             "ports in TIME_WAIT cannot be reused, and delayed packets can corrupt new connections",
         ),
-        "1": Choice("Enables TCP timestamps for new connections."),
-        "2": Choice("Enables TCP timestamps without a random offset.", "peers can infer the host's uptime"),
+        "1": Value("Enables TCP timestamps for new connections."),
+        "2": Value("Enables TCP timestamps without a random offset.", "peers can infer the host's uptime"),
     },
     "net.ipv4.conf.*.rp_filter": {
-        "0": Choice("Disables the reverse path filter.", "packets with spoofed source addresses are accepted"),
-        "1": Choice(
+        "0": Value("Disables the reverse path filter.", "packets with spoofed source addresses are accepted"),
+        "1": Value(
             "Strict mode: a packet is dropped if the route back to its source uses another interface.",
             "connections with asymmetric routes break",
         ),
-        "2": Choice("Loose mode: a packet is accepted if any interface has a route back to its source."),
+        "2": Value("Loose mode: a packet is accepted if any interface has a route back to its source."),
     },
 }
 """The allowed values of settings that have only a few, by key pattern."""
@@ -153,7 +151,7 @@ class Setting:
 def describe_setting(setting: Setting) -> tuple[str, str]:
     """The title ("raise somaxconn 128 → 4096 in shop"), and the effect in a sentence."""
     key, (old, new) = setting.key, setting.numbers
-    is_limit = bool(old) and len(old) == len(new) and old[-1] != new[-1] and key != PORT_RANGE and not find_choices(key)
+    is_limit = bool(old) and len(old) == len(new) and old[-1] != new[-1] and key != PORT_RANGE and not find_values(key)
     verb = ("raise" if new[-1] > old[-1] else "lower") if is_limit else "set"
     words = (
         f"{verb} {key.rpartition('.')[2]} {setting.old} → {setting.new}",
@@ -161,7 +159,7 @@ def describe_setting(setting: Setting) -> tuple[str, str]:
         f"on {interface}" if (interface := name_interface(key)) else "",
         f"in {setting.owner}" if setting.owner else "",
     )
-    choice = find_choices(key).get(setting.new)
+    choice = find_values(key).get(setting.new)
     does = describe_choice(key, choice.does) if choice else _describe_numbers(setting)
     return " ".join(filter(None, words)), does or f"Sets {key} to {setting.new}."
 
@@ -183,17 +181,19 @@ def _describe_numbers(setting: Setting) -> str:
         return f"{protocol} can use up to {format_size(new[-1] * setting.page_size)} of memory."
     if key in BUFFER_SIZES:
         return f"A connection's {'receive' if 'rmem' in key else 'send'} buffer can grow to {new[-1]:,} bytes."
-    return next((does.format(new=f"{new[0]:,}") for pattern, does in LIMITS.items() if fnmatchcase(key, pattern)), "")
+    return next(
+        (does.format(new=f"{new[0]:,}") for pattern, does in NUMBER_EFFECTS.items() if fnmatchcase(key, pattern)), ""
+    )
 
 
-def find_choices(key: str) -> dict[str, Choice]:
+def find_values(key: str) -> dict[str, Value]:
     """The values that a key can have, if they are few."""
-    return next((values for pattern, values in CHOICES.items() if fnmatchcase(key, pattern)), {})
+    return next((values for pattern, values in VALUES.items() if fnmatchcase(key, pattern)), {})
 
 
 def describe_choice(key: str, words: str) -> str:
     """Fill in the interface that the key names."""
-    return words.format(interface=name_interface(key))
+    return words.format(interface=name_interface(key), card=name_interface(key))  # {card}: texts for 0.2.0
 
 
 def name_interface(key: str) -> str:

@@ -37,22 +37,23 @@ def public_names(body: Sequence[ast.stmt], inside: str = "") -> Iterator[str]:
             yield f"{inside}{node.name}({parameters(node)})"
 
 
-def handed_on(body: Sequence[ast.stmt]) -> Iterator[str]:
-    """What a package offers from its modules: the names of `__all__` that it imports."""
-    imported = {alias.asname or alias.name for node in body if isinstance(node, ast.ImportFrom) for alias in node.names}
-    for node in body:
-        if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == "__all__":
-            yield from (name for name in ast.literal_eval(node.value) if name in imported)
+def reexported(module: ast.Module) -> Iterator[str]:
+    """The imported names that `__all__` lists. A computed `__all__` cannot be read from the source, and is skipped."""
+    imports = (node for node in ast.walk(module) if isinstance(node, ast.ImportFrom))
+    imported = {alias.asname or alias.name for node in imports for alias in node.names}
+    for node in module.body:
+        match node:
+            case ast.Assign([ast.Name("__all__")], ast.List() | ast.Tuple() as names):
+                yield from (name for name in ast.literal_eval(names) if name in imported)
 
 
-def main(checkout: Path) -> None:
+def list_names(checkout: Path) -> Iterator[str]:
+    """The lines of the list."""
     for file in sorted((checkout / "bot").rglob("*.py")):
-        module = ".".join(file.relative_to(checkout).with_suffix("").parts).removesuffix(".__init__")
-        body = ast.parse(file.read_text("utf-8")).body
-        print(module)
-        for name in [*public_names(body), *handed_on(body)]:
-            print(f"  {name}")
+        module = ast.parse(file.read_text("utf-8"))
+        yield ".".join(file.relative_to(checkout).with_suffix("").parts).removesuffix(".__init__")
+        yield from (f"  {name}" for name in [*public_names(module.body), *reexported(module)])
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]))
+    print(*list_names(Path(sys.argv[1])), sep="\n")

@@ -4,20 +4,36 @@ import inspect
 import re
 import subprocess
 import sys
-from collections.abc import Container, Iterator
-from dataclasses import fields
+from collections.abc import Iterator, Mapping
+from dataclasses import is_dataclass
 from importlib import import_module
 from pathlib import Path
 from types import ModuleType
 from typing import Any
 
 import pytest
-
-from bot.core.visit.probe import Facts
+from pydantic import BaseModel
 
 OWN = {"self", "cls"}
 VARIABLE = {inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD}
 RELEASES = sorted(Path(__file__).parent.glob("released-*.txt"))
+CHANGED_CONSTRUCTORS = {
+    ("released-0.1.0", f"bot.{name}")
+    for name in (
+        "adapters.files.inventory_draft.Draft",
+        "adapters.files.strict_yaml.Document",
+        "adapters.slack.follow.Follower",
+        "app.opening.App",
+        "core.judge.Row",
+        "core.playbook.Check",
+        "engine.bench.Bench",
+        "engine.effect.Sight",
+        "probes._ipvs_look.Look",
+        "probes._keepalived_look.Look",
+        "workspace.desk.Desk",
+    )
+}
+"""Release 0.2.0 already added required fields to these, or reordered them. They are held to 0.2.0's constructor."""
 
 
 def released(file: Path) -> dict[str, dict[str, list[str] | None]]:
@@ -60,16 +76,33 @@ def broken_calls(function: Any, released_parameters: list[str]) -> Iterator[str]
             yield f"{name} is new and has no default"
 
 
-def new_demands(facts: type[Facts], released_names: Container[str]) -> Iterator[str]:
-    """Fields without a default that a program for that release does not know."""
-    inherited = {name for base in facts.__bases__ for name in getattr(base, "model_fields", ())}
-    for name, field in facts.model_fields.items():
-        if field.is_required() and name not in inherited and f"{facts.__name__}.{name}" not in released_names:
-            yield f"{name} is new and has no default"
+def broken_constructor(model: type, name: str, released_names: Mapping[str, object]) -> Iterator[str]:
+    """Why a call that constructed this dataclass, named tuple or pydantic model in that release would fail today."""
+    if issubclass(model, BaseModel):
+        required = [field for field, info in model.model_fields.items() if info.is_required()]
+        positional = []
+    elif is_dataclass(model) or hasattr(model, "_fields"):
+        parameters = [one for one in inspect.signature(model).parameters.values() if one.name[0] != "_"]
+        required = [one.name for one in parameters if one.default is one.empty and one.kind not in VARIABLE]
+        positional = [one.name for one in parameters if one.kind is one.POSITIONAL_OR_KEYWORD]
+    else:
+        return
+    # The list has inherited fields under the base class, which is checked separately.
+    inherited = {field for base in model.__mro__[1:] for field in inspect.get_annotations(base)}
+    then = [member.removeprefix(f"{name}.") for member in released_names if member.startswith(f"{name}.")]
+    if not then:  # only re-exported here
+        return
+    yield from (f"{field} is new and has no default" for field in required if field not in {*then, *inherited})
+    today = [field for field in positional if field not in inherited]
+    order = [field for field in then if field in today]
+    if today[: len(order)] != order:
+        yield f"takes {', '.join(today)} by position, and took {', '.join(order)}"
 
 
-def test_there_is_a_list_for_the_release() -> None:
-    assert [file.stem for file in RELEASES] == ["released-0.1.0"]
+def test_every_release_in_the_changelog_has_its_list() -> None:
+    changelog = (Path(__file__).parents[2] / "CHANGELOG.md").read_text("utf-8")
+    versions = re.findall(r"^## ([\d.]+)(?: \([\d-]+\))?$", changelog, re.MULTILINE)
+    assert [file.stem for file in RELEASES] == sorted(f"released-{version}" for version in versions)
 
 
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")
@@ -86,19 +119,9 @@ def test_every_released_name_is_found_and_takes_what_it_took(file: Path) -> None
                 faults.append(f"{place}.{name} is a module and was a function")
             elif parameters is not None and callable(thing):
                 faults += [f"{place}.{name}: {fault}" for fault in broken_calls(thing, parameters)]
-            elif isinstance(thing, type) and issubclass(thing, Facts):
-                faults += [f"{place}.{name}: {fault}" for fault in new_demands(thing, names)]
+            elif isinstance(thing, type) and (file.stem, f"{place}.{name}") not in CHANGED_CONSTRUCTORS:
+                faults += [f"{place}.{name}: {fault}" for fault in broken_constructor(thing, name, names)]
     assert not faults, "\n".join(faults)
-
-
-@pytest.mark.filterwarnings("ignore::DeprecationWarning")
-@pytest.mark.parametrize("name", ["core.probe:Probe", "core.policy:Policy", "engine.ports:Output"])
-def test_new_fields_come_after_those_of_the_release(name: str) -> None:
-    place, _, model = f"bot.{name}".partition(":")
-    members = released(RELEASES[0])[place]
-    then = [member for member, parameters in members.items() if member.startswith(f"{model}.") and parameters is None]
-    today = [f"{model}.{field.name}" for field in fields(getattr(import_module(place), model)) if field.init]
-    assert today[: len(then)] == then
 
 
 def run_python(program: str) -> subprocess.CompletedProcess[str]:

@@ -62,10 +62,10 @@ class KeepalivedReading:
     pressure: int = 0
     throttled: int = 0
     frozen: bool = False
-    no_realtime: set[int] = field(default_factory=set)
-    """Processes whose cgroup has no real-time budget."""
     files: dict[int, dict[str, str]] = field(default_factory=dict)
     main: dict[int, str] = field(default_factory=dict)
+    no_realtime: set[int] = field(default_factory=set)
+    """Processes whose cgroup has no real-time budget."""
 
 
 _HEAD = re.compile(r"-- (process|net|host|links|addresses|file)(?: (\d{1,20}|self))?(?: (/.{1,300}))?")
