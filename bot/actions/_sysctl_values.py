@@ -28,7 +28,7 @@ from bot.actions._sysctl_words import (
     BUFFER_SIZES,
     MEMORY_LIMITS,
     PORT_RANGE,
-    Choice,
+    Value,
     describe_choice,
     find_values,
     format_size,
@@ -115,7 +115,7 @@ def _describe_numbers(
     return _describe_buffers(old, new) if key in BUFFER_SIZES else _describe_ports(old, new)
 
 
-def _check_choice(key: str, new: str, choices: Mapping[str, Choice]) -> str:
+def _check_choice(key: str, new: str, choices: Mapping[str, Value]) -> str:
     if new not in choices:
         return f"{key} can be {' or '.join(choices)}, not {new}"
     if _fits(key, STRICT_FILTER[0]) and new == STRICT_FILTER[1]:
