@@ -20,7 +20,7 @@ from bot.probes.units import SocketUnit, UnitsFacts
 SLOW_SECONDS = 180
 """Seconds that a restart may take: systemd waits 90 s for a service to stop, and again for its start."""
 _IMPACT = "open connections are closed, clients are refused until it is up, and any configuration edits take effect"
-_NOT_FIXED = "whatever made the restart necessary"
+_NOT_FIXED = "a cause inside the application, such as a leak or a stall"
 
 WATCH_SECONDS = 5
 WATCH_SERVICE = (

@@ -7,7 +7,7 @@ from bot.core.change.approval.record import Effect
 from bot.core.change.change import Change
 from bot.core.change.sequence import is_reversible, list_lasting, list_repeated, list_steps
 from bot.core.numbers import round_as_spoken
-from bot.core.report.report import EvidenceUnit, Proposal
+from bot.core.report.report import EvidenceUnit, Proposal, Risk
 from bot.core.text import format_count
 
 EFFECT_HEADLINES: Mapping[Effect, tuple[str, str]] = {
@@ -62,8 +62,12 @@ def describe_gain(change: Change) -> str:
 
 
 def describe_impact(change: Change) -> str:
-    """What a change with its later steps does to traffic: "no traffic is interrupted; connections stay"."""
-    return "; ".join(dict.fromkeys(one.plan.impact for one in list_steps(change)))
+    """What a change with its later steps does to traffic. Next to a riskier step, a low-risk one is left out: its "no
+    traffic is interrupted" would contradict the other.
+    """
+    plans = [one.plan for one in list_steps(change)]
+    risky = [plan for plan in plans if plan.risk is not Risk.LOW]
+    return "; ".join(dict.fromkeys(plan.impact for plan in risky or plans))
 
 
 def describe_keeping(change: Change) -> str:
@@ -79,7 +83,7 @@ def describe_failure(change: Change) -> str:
     if change.keeps or not any(one.plan.inverse for one in before):
         return "the steps before it stay"
     stay = ", ".join(one.plan.title or one.plan.summary for one in list_lasting(change) if one in before)
-    return "the steps before it are undone, the last one first" + (f", except: {stay}" if stay else "")
+    return "the steps before it are rolled back" + (f", except: {stay}" if stay else "")
 
 
 def describe_undo(change: Change) -> str:

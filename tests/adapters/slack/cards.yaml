@@ -59,6 +59,26 @@ changes:
           does: shop opens its port again, with the new limit.
           impact: connections stay
           not_fixed: settings that the service only reads when it starts
+  restarts:
+    <<: *whole
+    because: nginx is dropping connections on :80
+    plan:
+      steps: [[sysctl, -w, net.core.somaxconn=4096]]
+      title: raise somaxconn 128 → 4096
+      impact: no traffic is interrupted
+      undo: {title: lower somaxconn 4096 → 128, does: Running servers keep their longer queue., summary: s, impact: i}
+    later:
+      - change: c0ffee02
+        action: service.restart
+        with: {unit: nginx}
+        plan:
+          steps: [[systemctl, restart, nginx]]
+          precondition: [{about: main process, argv: [cat, /run/nginx.pid], expect: "53"}]
+          verify: [{about: main process, argv: [cat, /run/nginx.pid], expect: "53", compare: differs}]
+          risk: high
+          summary: restart nginx
+          title: restart nginx
+          impact: open connections are closed
   kept: {<<: *whole, keeps: true}
   reload:
     id: c0ffee02
@@ -169,7 +189,7 @@ cards:
           nsenter -t 53 -n sysctl -w net.core.somaxconn=4096
       Lets 4,096 connections wait instead of 128.
       *Low risk: *no traffic is interrupted.
-      *Undo: *set 128 again. It happens by itself if netdiag cannot log in for 20 seconds.
+      *Rollback: *set 128 again. It is automatic if netdiag cannot log in for 20 seconds.
       *Does not fix: *shop keeps 128 until it is reloaded, which is step 2; lost when the pod is replaced.
       *Not persistent: *set net.core.somaxconn in the pod's securityContext.
       [Commands and checks] [⋮ Approve with a reason…]
@@ -180,25 +200,42 @@ cards:
     says: |
       node-3: shop drops about 500 connections a second. Approve a fix? Medium risk.
       # node-3: raise the queue limit of shop, then reload shop?
-      *It takes 2 approvals. *@U0BOB and @U0CAROL, please decide by 09:15. dave asked, because shop drops about 500 connections a second.
+      *Needs 2 approvals*. @U0BOB and @U0CAROL, please decide by 09:15. dave asked, because shop drops about 500 connections a second.
       *Step 1 on node-3: raise the queue limit of shop*
           nsenter -t 53 -n sysctl -w net.core.somaxconn=4096
       Lets 4,096 connections wait instead of 128. Low risk: no traffic is interrupted.
       *Step 2: reload shop*
           systemctl reload shop
       shop opens its port again, with the new limit. Medium risk: connections stay.
-      *If a step fails: *the steps before it are undone, the last one first.
-      *Undo: *set 128 again, then reload shop. A step is undone by itself if netdiag cannot log in for 20 seconds.
+      *If a step fails: *the steps before it are rolled back.
+      *Rollback: *set 128 again, then reload shop. It is automatic if netdiag cannot log in for 20 seconds.
       *Does not fix: *settings that the service only reads when it starts.
       *Not persistent: *Set net.core.somaxconn in the pod's securityContext.
       [Commands and checks] [⋮ Approve with a reason…]
-      [Approve (Approve this? node-3: raise the queue limit of shop, then reload shop. Medium risk: no traffic is interrupted; connections stay. It can be undone.)] [Deny…]
+      [Approve (Approve this? node-3: raise the queue limit of shop, then reload shop. Medium risk: connections stay. It can be undone.)] [Deny…]
+  a restart stays after a rollback, and the card says why it needs two approvals:
+    change: restarts
+    around: {asked: [[bob, U0BOB], [carol, U0CAROL]]}
+    says: |
+      node-3: nginx is dropping connections on :80. Approve a fix? High risk.
+      # node-3: raise somaxconn 128 → 4096, then restart nginx?
+      *Needs 2 approvals*: service.restart is high risk. @U0BOB and @U0CAROL, please decide by 09:15. dave asked, because nginx is dropping connections on :80.
+      *Step 1 on node-3: raise somaxconn 128 → 4096*
+          sysctl -w net.core.somaxconn=4096
+      Low risk: no traffic is interrupted.
+      *Step 2: restart nginx*
+          systemctl restart nginx
+      High risk: open connections are closed.
+      *If a step fails: *the steps before it are rolled back.
+      *Rollback: *lower somaxconn 4096 → 128. Running servers keep their longer queue. It is automatic if netdiag cannot log in for 20 seconds.
+      [Commands and checks] [⋮ Approve with a reason…]
+      [Approve (Approve this? node-3: raise somaxconn 128 → 4096, then restart nginx. High risk: open connections are closed. It can be undone in part.)] [Deny…]
   what was done may stay:
     change: kept
     says: |
       node-3: shop drops about 500 connections a second. Approve a fix? Medium risk.
       # node-3: raise the queue limit of shop, then reload shop?
-      *It takes 2 approvals. *net-oncall, please decide by 09:15. dave asked, because shop drops about 500 connections a second.
+      *Needs 2 approvals*. net-oncall, please decide by 09:15. dave asked, because shop drops about 500 connections a second.
       *Step 1 on node-3: raise the queue limit of shop*
           nsenter -t 53 -n sysctl -w net.core.somaxconn=4096
       Lets 4,096 connections wait instead of 128. Low risk: no traffic is interrupted.
@@ -206,11 +243,11 @@ cards:
           systemctl reload shop
       shop opens its port again, with the new limit. Medium risk: connections stay.
       *If a step fails: *the steps before it stay.
-      *Undo: *set 128 again, then reload shop. A step is undone by itself if netdiag cannot log in for 20 seconds.
+      *Rollback: *set 128 again, then reload shop. It is automatic if netdiag cannot log in for 20 seconds.
       *Does not fix: *settings that the service only reads when it starts.
       *Not persistent: *Set net.core.somaxconn in the pod's securityContext.
       [Commands and checks] [⋮ Approve with a reason…]
-      [Approve (Approve this? node-3: raise the queue limit of shop, then reload shop. Medium risk: no traffic is interrupted; connections stay. It can be undone.)] [Deny…]
+      [Approve (Approve this? node-3: raise the queue limit of shop, then reload shop. Medium risk: connections stay. It can be undone.)] [Deny…]
   one of two approved:
     change: restart
     record:
@@ -226,7 +263,7 @@ cards:
       Frees 620 of its 1,024 file descriptors.
       Tell the warehouse first, whose orders wait meanwhile.
       *High risk: *every connection of legacy-api drops, and it does not answer until it is up again.
-      *Undo: *none.
+      *Rollback: *none.
       *Does not fix: *legacy-api does not close finished connections, so they pile up again.
       [Commands and checks] [⋮ Approve with a reason…]
       [Approve (Run this now? node-4: restart legacy-api. High risk: every connection of legacy-api drops, and it does not answer until it is up again. It cannot be undone.)] [Deny…]
@@ -236,13 +273,13 @@ cards:
     says: |
       node-4: legacy-api runs out of file descriptors. Approve a fix? High risk.
       # node-4: restart legacy-api?
-      *It takes 2 approvals. *@S0DUTY, please decide by 09:15. @U0CAROL takes care of it. dave asked, because legacy-api runs out of file descriptors.
+      *Needs 2 approvals*. @S0DUTY, please decide by 09:15. @U0CAROL takes care of it. dave asked, because legacy-api runs out of file descriptors.
       *Runs on node-4*
           service legacy-api restart
       Frees 620 of its 1,024 file descriptors.
       Tell the warehouse first, whose orders wait meanwhile.
       *High risk: *every connection of legacy-api drops, and it does not answer until it is up again.
-      *Undo: *none.
+      *Rollback: *none.
       *Does not fix: *legacy-api does not close finished connections, so they pile up again.
       [Commands and checks] [⋮ Approve with a reason…]
       [Approve (Approve this? node-4: restart legacy-api. High risk: every connection of legacy-api drops, and it does not answer until it is up again. It cannot be undone.)] [Deny…]
@@ -258,7 +295,7 @@ cards:
       - Waits up to 45 seconds until its connections have ended.
       - Takes it out of the table.
       *Medium risk: *connections through the other server are not touched.
-      *Undo: *put the server back. It happens by itself if netdiag cannot log in for 20 seconds.
+      *Rollback: *put the server back. It is automatic if netdiag cannot log in for 20 seconds.
       *Does not fix: *a saved table that is loaded at boot brings it back.
       [Commands and checks] [⋮ Approve with a reason…]
       [Approve (Run this now? lb-1: take the dead server out of 198.18.0.220:6379. Medium risk: connections through the other server are not touched. It can be undone.)] [Deny…]
@@ -273,7 +310,7 @@ cards:
           nsenter -t 53 -n sysctl -w net.core.somaxconn=128
       Lets 128 connections wait instead of 4,096.
       *Low risk: *shop may drop connections again.
-      *Undo: *raise the queue limit of shop. It happens by itself if netdiag cannot log in for 20 seconds.
+      *Rollback: *raise the queue limit of shop. It is automatic if netdiag cannot log in for 20 seconds.
       [Commands and checks] [⋮ Approve with a reason…]
       [Approve (Run this now? node-3: set 128 again. Low risk: shop may drop connections again. It can be undone.)] [Deny…]
   from an older release:
@@ -285,7 +322,7 @@ cards:
       *Runs on node-3*
           sysctl -w net.core.somaxconn=4096
       *Low risk: *none.
-      *Undo: *possible. It happens by itself if netdiag cannot log in for 20 seconds.
+      *Rollback: *possible. It is automatic if netdiag cannot log in for 20 seconds.
       [Commands and checks] [⋮ Approve with a reason…]
       [Approve (Run this now? node-3: net.core.somaxconn 128 -> 4096. Low risk: none. It can be undone.)] [Deny…]
   asked by a sweep, until tomorrow:
@@ -301,7 +338,7 @@ cards:
       - Waits up to 45 seconds until its connections have ended.
       - Takes it out of the table.
       *Medium risk: *connections through the other server are not touched.
-      *Undo: *put the server back. It happens by itself if netdiag cannot log in for 20 seconds.
+      *Rollback: *put the server back. It is automatic if netdiag cannot log in for 20 seconds.
       *Does not fix: *a saved table that is loaded at boot brings it back.
       [Commands and checks] [⋮ Approve with a reason…]
       [Approve (Run this now? lb-1: take the dead server out of 198.18.0.220:6379. Medium risk: connections through the other server are not touched. It can be undone.)] [Deny…]
@@ -662,7 +699,7 @@ cards:
           ipvsadm --set 900 30 300
       IPVS remembers ended TCP connections for 30 seconds instead of 120.
       *Low risk: *no open connection is interrupted.
-      *Undo: *remember ended TCP connections longer again. It happens by itself if netdiag cannot log in for 20 seconds.
+      *Rollback: *remember ended TCP connections longer again. It is automatic if netdiag cannot log in for 20 seconds.
       *Does not fix: *lost after a reboot.
       *Not persistent: *run this at each boot: ipvsadm --set 900 30 300.
       *Proof: *it is read back; whether it helps is not measured.
@@ -702,7 +739,7 @@ cards:
           sysctl -w net.core.somaxconn=4096
       Lets 4,096 connections wait instead of 128.
       *Low risk: *none.
-      *Undo: *possible. It happens by itself if netdiag cannot log in for 20 seconds.
+      *Rollback: *possible. It is automatic if netdiag cannot log in for 20 seconds.
       *Proof: *it is read back; whether it helps is not measured.
       *Then: *the same on node-4, node-5. It stops at the first host where it is not done, or does not help.
       [Commands and checks] [⋮ Approve with a reason…]

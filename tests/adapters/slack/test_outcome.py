@@ -71,7 +71,7 @@ LIFE: dict[str, tuple[dict[str, Any], str, str]] = {
     "cured": (
         {"effect": Effect.RESOLVED, "votes": (VOTE,)},
         "node-3 fixed: nginx accepts every connection again",
-        "Before: nginx drops about 40 connections a second. bob approved: net.core.somaxconn",
+        "Resolved: nginx drops about 40 connections a second. bob approved: net.core.somaxconn",
     ),
 }
 

@@ -91,7 +91,7 @@ async def test_a_fault_is_found_told_cured_by_a_click_and_told_as_resolved(team:
     assert team.world.host.now_is == "new"
     await team.slack.until(lambda: team.told()[0].startswith("node-3 fixed"), 60)
     await team.sweep()
-    assert "Before: it serves an old value." in team.told()[-1]
+    assert "Resolved: it serves an old value." in team.told()[-1]
 
 
 async def test_what_stays_is_one_line_and_its_change_is_not_proposed_twice(team: Team) -> None:

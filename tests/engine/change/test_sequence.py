@@ -278,7 +278,7 @@ async def test_a_step_without_an_undo_between_others_stays_and_says_so(world: St
     (world.root / "served").write_text("somebody's\n")
     first = await bot.finish(change)
     assert (first.state, world.parts) == (ChangeState.REVERTED, ["old", "new", "somebody's"])
-    assert describe_failure(first.change).endswith("are undone, the last one first, except: set second")
+    assert describe_failure(first.change).endswith("are rolled back, except: set second")
     assert first.reason.endswith("; what cannot be undone stays: set second")
 
 

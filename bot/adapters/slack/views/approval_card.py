@@ -25,7 +25,7 @@ from bot.adapters.slack.views.change_details import TEXT_LIMIT, format_command
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.approvers import Approver
 from bot.core.change.change import Change, Plan
-from bot.core.change.sequence import list_steps, whole_risk
+from bot.core.change.sequence import list_lasting, list_steps, whole_risk
 from bot.core.change.wording import (
     describe_failure,
     describe_keeping,
@@ -144,14 +144,12 @@ def _describe_gain(change: Change) -> Iterator[str]:
 
 
 def _consequences(change: Change) -> Iterator[Element]:
-    """Risk, undo and limits, one line each. The last step says what is not fixed: it is there for the others."""
-    plan, undo = change.plan, describe_undo(change)
-    alone = "A step is undone" if change.later else "It happens"
-    locked_out = f"cannot log in for {change.confirm_within} seconds."
+    """Risk, rollback and limits, one line each. The last step says what is not fixed: it is there for the others."""
+    plan = change.plan
     facts = (
         (f"{plan.risk.capitalize()} risk", "" if change.later else plan.impact),
         ("If a step fails", describe_failure(change)),
-        ("Undo", f"{end_sentence(undo)} {alone} by itself if netdiag {locked_out}" if undo else "none"),
+        ("Rollback", _describe_rollback(change)),
         ("Does not fix", list_steps(change)[-1].plan.not_fixed),
         ("Not persistent", describe_keeping(change)),
         ("Proof", describe_proof(change)),
@@ -160,6 +158,15 @@ def _consequences(change: Change) -> Iterator[Element]:
     for name, text in facts:
         if text:
             yield text_line(text_run(f"{name}: ", bold=True), text_run(end_sentence(text), most=TEXT_LIMIT))
+
+
+def _describe_rollback(change: Change) -> str:
+    """What a rollback does, and when it is automatic. If a step such as a restart stays, also what that leaves."""
+    if not (undo := describe_undo(change)):
+        return "none"
+    left = [step.plan.undo.does for step in list_steps(change) if step.plan.undo] if list_lasting(change) else []
+    automatic = f"It is automatic if netdiag cannot log in for {change.confirm_within} seconds."
+    return " ".join(filter(None, (end_sentence(undo), *left, automatic)))
 
 
 def _describe_next(change: Change) -> str:

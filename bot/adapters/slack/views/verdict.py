@@ -95,7 +95,7 @@ def _cured_blocks(cured: Sequence[_Told], left: int) -> tuple[str, str, list[Blo
     fixed = " fixed" if step.lead or not cause.relief else ""
     names = name_hosts(cause.hosts)
     head = f"{names}{fixed}: {cause.relief}" if cause.relief else f"{names}{fixed}"
-    was = text_line(text_run("Before: ", bold=True), text_run(f"{cause.harm}."))
+    was = text_line(text_run("Resolved: ", bold=True), text_run(f"{cause.harm}."))
     lines = [was, text_line(text_run(step.said))] if step.said else [was]
     lines += [text_line(text_run("Not persistent: ", bold=True), text_run(step.keep))] if step.keep else []
     blocks = [rich_text_block(*lines)]

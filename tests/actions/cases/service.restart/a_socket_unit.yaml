@@ -16,7 +16,7 @@ card: |
   - Change: restart app.socket, app-admin.socket, app.service
   - Risk: high
   - Impact: open connections are closed, clients are refused until it is up, and any configuration edits take effect
-  - Does not fix: whatever made the restart necessary
+  - Does not fix: a cause inside the application, such as a leak or a stall
   There is no undo.
 plan:
   steps:

@@ -16,7 +16,7 @@ card: |
   - Change: restart echo.socket
   - Risk: high
   - Impact: open connections are closed, clients are refused until it is up, and any configuration edits take effect
-  - Does not fix: whatever made the restart necessary
+  - Does not fix: a cause inside the application, such as a leak or a stall
   There is no undo.
 plan:
   steps: [[systemctl, stop, --job-mode=ignore-requirements, echo.socket], [systemctl, start, echo.socket]]

@@ -5,7 +5,7 @@ card: |
   - Change: restart nginx.service (main process 812)
   - Risk: high
   - Impact: open connections are closed, clients are refused until it is up, and any configuration edits take effect
-  - Does not fix: whatever made the restart necessary
+  - Does not fix: a cause inside the application, such as a leak or a stall
   There is no undo.
 plan:
   steps: [[systemctl, restart, nginx.service]]
