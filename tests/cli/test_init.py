@@ -224,9 +224,8 @@ def test_a_team_of_any_size_can_approve_what_one_of_them_asks_for(size: int) -> 
     assert all(rule.approve is not None and rule.approve.people <= others for rule in policy.rules)
     assert (policy.self_approval is None) == (size > 1)
     assert policy.unhalt <= size
-    assert [rule.approve.people for rule in policy.rules if rule.approve and Risk.HIGH in rule.risks] == [
-        1 + (size > 2)
-    ]
+    high = {rule.actions: rule.approve.people for rule in policy.rules if rule.approve and Risk.HIGH in rule.risks}
+    assert high == {("service.reload", "service.restart"): 1, (): 1 + (size > 2)}
 
 
 def test_the_first_files_are_right_and_speak_as_the_examples(tmp_path: Path) -> None:

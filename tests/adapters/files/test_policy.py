@@ -36,7 +36,7 @@ rules:
 def test_the_shipped_example_is_a_policy(tmp_path: Path) -> None:
     shutil.copy(EXAMPLE, tmp_path / "policy.yaml")
     policy = load_policy(tmp_path)
-    need = access.find_requirement(policy, HOST, Risk.HIGH, reversible=True, action="service.restart")
+    need = access.find_requirement(policy, HOST, Risk.HIGH, reversible=True, action="sockets.kill")
     assert not isinstance(need, PolicyDenial)
     assert need.words == "2 of net-oncall within 15 min"
 

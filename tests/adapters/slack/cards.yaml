@@ -200,7 +200,7 @@ cards:
     says: |
       node-3: shop drops about 500 connections a second. Approve a fix? Medium risk.
       # node-3: raise the queue limit of shop, then reload shop?
-      *Needs 2 approvals*. @U0BOB and @U0CAROL, please decide by 09:15. dave asked, because shop drops about 500 connections a second.
+      *Needs 2 approvals*: service.reload cannot be rolled back, so it counts as high risk. @U0BOB and @U0CAROL, please decide by 09:15. dave asked, because shop drops about 500 connections a second.
       *Step 1 on node-3: raise the queue limit of shop*
           nsenter -t 53 -n sysctl -w net.core.somaxconn=4096
       Lets 4,096 connections wait instead of 128. Low risk: no traffic is interrupted.
@@ -235,7 +235,7 @@ cards:
     says: |
       node-3: shop drops about 500 connections a second. Approve a fix? Medium risk.
       # node-3: raise the queue limit of shop, then reload shop?
-      *Needs 2 approvals*. net-oncall, please decide by 09:15. dave asked, because shop drops about 500 connections a second.
+      *Needs 2 approvals*: service.reload cannot be rolled back, so it counts as high risk. net-oncall, please decide by 09:15. dave asked, because shop drops about 500 connections a second.
       *Step 1 on node-3: raise the queue limit of shop*
           nsenter -t 53 -n sysctl -w net.core.somaxconn=4096
       Lets 4,096 connections wait instead of 128. Low risk: no traffic is interrupted.
@@ -273,7 +273,7 @@ cards:
     says: |
       node-4: legacy-api runs out of file descriptors. Approve a fix? High risk.
       # node-4: restart legacy-api?
-      *Needs 2 approvals*. @S0DUTY, please decide by 09:15. @U0CAROL takes care of it. dave asked, because legacy-api runs out of file descriptors.
+      *Needs 2 approvals*: service.restart is high risk. @S0DUTY, please decide by 09:15. @U0CAROL takes care of it. dave asked, because legacy-api runs out of file descriptors.
       *Runs on node-4*
           service legacy-api restart
       Frees 620 of its 1,024 file descriptors.
