@@ -12,10 +12,10 @@ from bot.actions._service import (
 )
 from bot.actions._way_in import read_way_in, reason_to_keep_service
 from bot.core.change.action import Action, Refused
-from bot.core.change.change import Argv, CompareMode, HostCheck, Plan
+from bot.core.change.change import CompareMode, Plan
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
-from bot.probes.units import SocketUnit, UnitsFacts
+from bot.probes.units import SocketUnit, Unit, UnitsFacts
 
 SLOW_SECONDS = 180
 """Seconds that a restart may take: systemd waits 90 s for a service to stop, and again for its start."""
@@ -40,17 +40,8 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
     if isinstance(found, Refused):
         return found
     manager, unit = found
-    if unit.refuses_restart:
-        return Refused(f"systemd refuses to restart {unit.name} (RefuseManualStart or RefuseManualStop)", final=True)
-    steps: tuple[Argv, ...] = (manager_command(manager, unit, "restart"),)
-    told: tuple[str, ...] = ()
-    if unit.starts_unchecked:
-        told = (" ".join(steps[0]), f"Checks that it stays up for {WATCH_SECONDS} s.")
-        steps += (("sh", "-c", WATCH_SERVICE, "sh", unit.name, str(WATCH_SECONDS)),)
-    return Plan(
-        steps=steps,
-        told=told,
-        takes=WATCH_SECONDS if unit.starts_unchecked else 0,
+    restart = Plan(
+        steps=(manager_command(manager, unit, "restart"),),
         precondition=check_not_restarted(manager, unit),
         verify=check_restarted(manager, unit),
         risk=Risk.HIGH,
@@ -61,6 +52,18 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
         impact=_IMPACT,
         not_fixed=_NOT_FIXED,
     )
+    return _fit_to_service(restart, unit)
+
+
+def _fit_to_service(restart: Plan, unit: Unit) -> Plan | Refused:
+    """Refuse what systemd would refuse, and watch a service whose start systemd does not check."""
+    if unit.refuses_restart:
+        return Refused(f"systemd refuses to restart {unit.name} (RefuseManualStart or RefuseManualStop)", final=True)
+    if not unit.starts_unchecked:
+        return restart
+    watch = ("sh", "-c", WATCH_SERVICE, "sh", unit.name, str(WATCH_SECONDS))
+    told = (*map(" ".join, restart.steps), f"Checks that it stays up for {WATCH_SECONDS} s.")
+    return restart.model_copy(update={"steps": (*restart.steps, watch), "told": told, "takes": WATCH_SECONDS})
 
 
 def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> Plan | Refused:
@@ -78,16 +81,16 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
     stop = ("systemctl", "stop", "--job-mode=ignore-requirements")
     stops = [(*stop, *sockets), *([(*stop, socket.service)] if socket.service else [])]
     started = (*sockets, *(one.name for one in running))
-
-    def check_socket(compare: CompareMode) -> tuple[HostCheck, ...]:
-        active = check_unit_property(socket.name, "ActiveState", "active")
-        return active, check_start_time(socket.name, socket.started, compare)
-
-    return Plan(
+    restart = Plan(
         steps=(*stops, ("systemctl", "start", *started)),
-        precondition=check_socket(CompareMode.EQUALS),
+        # A check that is in both lists must also hold between the steps, where the socket is stopped.
+        precondition=(
+            check_unit_property(socket.name, "ActiveState", "inactive", CompareMode.DIFFERS),
+            check_start_time(socket.name, socket.started, CompareMode.EQUALS),
+        ),
         verify=(
-            *check_socket(CompareMode.DIFFERS),
+            check_unit_property(socket.name, "ActiveState", "active"),
+            check_start_time(socket.name, socket.started, CompareMode.DIFFERS),
             *(check for one in running for check in check_restarted("systemd", one)),
         ),
         risk=Risk.HIGH,
@@ -98,6 +101,7 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
         impact=_IMPACT,
         not_fixed=_NOT_FIXED,
     )
+    return _fit_to_service(restart, running[0]) if running else restart
 
 
 ACTION = Action(

@@ -9,9 +9,9 @@ from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
 
 STALL = """#!/bin/sh
-# Stands in for slow storage: the unit's processes stop for 1.5 s out of every 2.
+# Stands in for slow storage: the unit's processes stop for 2 s out of every 3.
 signal() { kill -"$1" $(cat "$(find /sys/fs/cgroup -path "*/$UNIT/cgroup.procs" | head -n 1)") 2>/dev/null; }
-while :; do signal STOP; sleep 1.5; signal CONT; sleep 0.5; done
+while :; do signal STOP; sleep 2; signal CONT; sleep 1; done
 """
 APP = """
 def app(environ, start):
@@ -80,7 +80,7 @@ SERVERS = {
         "postgresql@$(ls /etc/postgresql)-main.service",
         "postgres",
         range(200, 245),
-        rate=105,
+        rate=80,
         # A startup packet for protocol 0.0: the server answers with an error that names the protocol.
         client={"send": "\0\0\0\x08\0\0\0\0", "expect": "protocol"},
     ),
@@ -200,7 +200,7 @@ def test_nothing_is_proposed_when_the_server_itself_asks_for_no_more_than_somaxc
     server = replace(SERVERS[name], set_up=f"{SERVERS[name].set_up}\n{edit}")
     start_stalling(machine, server)
     with clients(machine, 8080, rate=server.rate, **server.client) as load:
-        assert load.measure(2).failed
+        assert load.measure(3).failed
         report = netdiag.diagnose(machine, "listen-queue", "unix-queue")
     cause = find_cause(report)
     assert report["proposals"] == []
