@@ -122,8 +122,8 @@ def test_a_finding_leads_with_the_harm_then_the_cause_the_steps_and_the_evidence
     told = " ".join(" ".join(lines).split())
     assert "full at 128. by hand 1. See what it waits for" in told
     assert (
-        "2. Ask, on gw-2 Dropped: about 27,000 connections a second · Filled: 93.4 % · Waiting: 1 connection · Answers: no · "
-        "Process ids: 4711 · other: 3"
+        "2. Ask, on gw-2 Dropped: about 27,000 connections a second · Filled: 93.4 % · Waiting: 1 connection · "
+        "Answers: no · Process ids: 4711 · other: 3"
     ) in told
     assert f"       {COMMAND}" in lines, "a command is whole and alone on its line"
     assert all(len(line.rstrip()) <= 80 for line in lines if COMMAND not in line)
