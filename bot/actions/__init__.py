@@ -16,23 +16,27 @@ from typing import Any
 
 from bot import probes
 from bot.core.change.action import Action
-from bot.probes._packages import ACTIONS, load_parts
+from bot.probes._packages import ACTIONS, describe_shadowed, load_parts
 
 _NAME = re.compile(r"[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)+")
 
 
 def catalog() -> "MappingProxyType[str, Action[Any]]":
-    """Return every action by id, with those of other packages.
+    """Return every action by id, with those of other packages, which win if both have a name.
 
     Raises ValueError if a module's name does not match its action's id (with underscores for dots).
     """
-    own = _load_own()
-    return MappingProxyType({**own, **_load_foreign(own)[0]})
+    return MappingProxyType({**_load_own(), **_load_foreign()[0]})
 
 
 def list_broken_packages() -> Sequence[str]:
     """The actions of other packages that are left out, each with its package and why."""
-    return _load_foreign(_load_own())[1]
+    return _load_foreign()[1]
+
+
+def list_shadowed() -> Sequence[str]:
+    """A note for each of netdiag's actions that another package replaces."""
+    return describe_shadowed("action", _load_own(), _load_foreign()[0])
 
 
 def _load_own() -> Mapping[str, Action[Any]]:
@@ -49,7 +53,7 @@ def _load_own() -> Mapping[str, Action[Any]]:
     return found
 
 
-def _load_foreign(own: Mapping[str, Action[Any]]) -> tuple[Mapping[str, Action[Any]], Sequence[str]]:
+def _load_foreign() -> tuple[Mapping[str, Action[Any]], Sequence[str]]:
     def list_faults(action: Action[Any]) -> Iterator[str]:
         if not _NAME.fullmatch(action.name):
             yield "its name must have a dot, as in service.reload"
@@ -59,4 +63,4 @@ def _load_foreign(own: Mapping[str, Action[Any]]) -> tuple[Mapping[str, Action[A
         reads = (*action.reads, *action.reads_late)
         yield from (f'it reads "{name}", which is no probe' for name in reads if name not in known)
 
-    return load_parts(ACTIONS, Action, own, list_faults)
+    return load_parts(ACTIONS, Action, (), list_faults)

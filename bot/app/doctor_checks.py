@@ -157,11 +157,14 @@ async def _check_playbooks(place: Installation) -> AsyncIterator[DoctorFinding]:
     """How many playbooks there are and where they are from, and what is replaced, tuned or passed over."""
     for broken in (*probes.list_broken_packages(), *actions.list_broken_packages()):
         yield DoctorFinding("packages", "fault", broken, "correct or remove the package; the rest of netdiag works")
+    for note in (*probes.list_shadowed(), *actions.list_shadowed()):
+        yield DoctorFinding("packages", "skipped", note, "rename it in the package to use both")
     folders, playbooks = PlaybookFolders.of(place.settings.playbooks), place.playbooks.values()
     origins = Counter(describe_origin(Path(playbook.file), folders) for playbook in playbooks)
     told = [", ".join(f"{count} of {origin}" for origin, count in origins.items())]
+    shadowed = {name for playbook in playbooks for name in playbook.shadowed}
     told += describe_packs(
-        {playbook.name: playbook.file for playbook in playbooks if playbook.replaces},
+        [*(playbook.name for playbook in playbooks if playbook.replaces), *sorted(shadowed)],
         {name: value for playbook in playbooks for name, value in playbook.tuned.items()},
     )
     yield DoctorFinding("playbooks", "ok", "; ".join([*told, *read_layers(folders).notes()]))

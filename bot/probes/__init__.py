@@ -5,29 +5,58 @@ the small complete example in `docs/development.md` for a new one; its test case
 Other packages bring probes by entry points.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import cache
 from importlib import import_module
 from pkgutil import iter_modules
 from types import MappingProxyType
-from typing import Any
+from typing import Any, NoReturn
 
-from bot.core.visit.probe import Probe
+from bot.core.visit.probe import JoinedFacts, NoEvidence, Probe, Reading
 from bot.core.visit.probe_rules import list_probe_faults
-from bot.probes._packages import PROBES, load_parts
+from bot.probes._packages import PROBES, describe_shadowed, load_parts
 
 
 def catalog() -> "MappingProxyType[str, Probe[Any]]":
-    """Return every probe by name, with those of other packages.
+    """Return every probe by name, with those of other packages, which win if both have a name.
 
     Raises ValueError when a module and its probe have different names.
     """
     own = _load_own()
-    return MappingProxyType({**own, **_load_foreign(own)[0]})
+    plugins = _load_foreign(own)[0]
+    found = {**own, **plugins}
+    if shadowed := {name: probe.package for name, probe in plugins.items() if name in own}:
+        found = {name: _detach(probe, shadowed) for name, probe in found.items()}
+    return MappingProxyType(found)
+
+
+def list_shadowed() -> Sequence[str]:
+    """A note for each of netdiag's probes that another package replaces."""
+    own = _load_own()
+    return describe_shadowed("probe", own, _load_foreign(own)[0])
 
 
 def list_broken_packages() -> Sequence[str]:
     """The probes of other packages that are left out, each with its package and why."""
     return _load_foreign(_load_own())[1]
+
+
+def _detach(probe: Probe[Any], shadowed: Mapping[str, str]) -> Probe[Any]:
+    """The probe without its links to shadowed ones, whose facts it would misread. If it needs one, it is unknown."""
+    needed = next((name for name in probe.after if name in shadowed), None)
+    if needed is None:
+        return replace(probe, beside=tuple(name for name in probe.beside if name not in shadowed))
+    parse = _refuse(f"it needs netdiag's probe {needed}, which {shadowed[needed]} replaces")
+    return Probe(probe.name, probe.question, ":", parse, probe.facts, sampling=probe.sampling, package=probe.package)
+
+
+@cache  # the same function each time, so that catalogs compare equal
+def _refuse(reason: str) -> Callable[[Sequence[Reading], JoinedFacts], NoReturn]:
+    def parse(_readings: Sequence[Reading], _seen: JoinedFacts) -> NoReturn:
+        raise NoEvidence(reason)
+
+    return parse
 
 
 def _load_own() -> Mapping[str, Probe[Any]]:
@@ -47,4 +76,4 @@ def _load_foreign(own: Mapping[str, Probe[Any]]) -> tuple[Mapping[str, Probe[Any
         yield from list_probe_faults(probe)
         yield from (f'it needs "{name}", which is no probe of netdiag' for name in probe.after if name not in own)
 
-    return load_parts(PROBES, Probe, own, list_faults)
+    return load_parts(PROBES, Probe, (), list_faults)

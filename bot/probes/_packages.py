@@ -1,19 +1,25 @@
 """Finds the probes and actions that other packages bring.
 
 A package names them as entry points in its `pyproject.toml`. `docs/development.md` has an example. A broken package is
-told by its name, and takes no other with it.
+reported by name, and does not affect the others.
 """
 
 import sys
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
+from dataclasses import replace
 from functools import lru_cache
 from importlib.metadata import EntryPoint, entry_points
-from typing import TypeVar
+from typing import Any, TypeVar
 
 PROBES, ACTIONS = "netdiag.probes", "netdiag.actions"
 """The groups of entry points."""
 
 T = TypeVar("T")
+
+
+def describe_shadowed(kind: str, own: Container[str], plugins: Mapping[str, Any]) -> list[str]:
+    """One note for each probe or action of a plugin that has the name of one of netdiag's."""
+    return [f"{part.package}: replaces netdiag's {kind} {name}" for name, part in plugins.items() if name in own]
 
 
 def load_parts(
@@ -27,6 +33,7 @@ def load_parts(
     broken = []
     for entry in _find_entry_points(tuple(sys.path))[group]:
         fault = ""
+        package = f"{entry.dist.name} {entry.dist.version}" if entry.dist else "a package without a name"
         try:
             part = entry.load()
             if not isinstance(part, kind):
@@ -37,13 +44,16 @@ def load_parts(
                 fault = "there is already one with this name"
             else:
                 fault = "; ".join(list_faults(part))
-                found |= {} if fault else {name: part}
+                found |= {} if fault else {name: _with_package(part, package)}
         except (Exception, SystemExit) as error:
             fault = f"{type(error).__name__}: {error}"
         if fault:
-            package = f"{entry.dist.name} {entry.dist.version}" if entry.dist else "a package without a name"
             broken.append(f"{package}: {group} {entry.name}: {fault}")
     return found, broken
+
+
+def _with_package(part: Any, package: str) -> Any:
+    return replace(part, package=package)
 
 
 @lru_cache(maxsize=4)

@@ -28,7 +28,6 @@ def make(name, facts=DiskFacts, script="cat /proc/diskstats", after=()):
 
 
 disk_errors = make("disk_errors")
-clock = make("clock")
 disk_writes = make("disk_writes", script="touch /tmp/x")
 disk_mute = make("disk_mute", MuteFacts)
 disk_lost = make("disk_lost", after=("disk_errors",))
@@ -37,7 +36,6 @@ blind = Action("disk.blind", "Check a disk", Params, ("disks",), lambda params, 
 '''
 ENTRIES = """[netdiag.probes]
 disk_errors = acme_netdiag:disk_errors
-clock = acme_netdiag:clock
 disk_writes = acme_netdiag:disk_writes
 disk_mute = acme_netdiag:disk_mute
 disk_lost = acme_netdiag:disk_lost
@@ -48,7 +46,6 @@ disk.check = acme_netdiag:check
 disk.blind = acme_netdiag:blind
 """
 BROKEN = {
-    "probes clock": "there is already one with this name",
     "probes disk_writes": "it would change the host: touch",
     "probes disk_mute": "MuteFacts.errors has no text that says what it means",
     "probes disk_lost": 'it needs "disk_errors", which is no probe of netdiag',
@@ -68,6 +65,6 @@ def test_parts_of_a_package_are_there_if_they_keep_the_rules(tmp_path: Path, mon
     monkeypatch.syspath_prepend(tmp_path)
     assert set(probes.catalog()) - set(own[0]) == {"disk_errors"}
     assert set(actions.catalog()) - set(own[1]) == {"disk.check"}
-    assert probes.catalog()["clock"] is own[0]["clock"]
+    assert probes.catalog()["disk_errors"].package == "acme-netdiag 1.2"
     told = [*probes.list_broken_packages(), *actions.list_broken_packages()]
     assert sorted(told) == sorted(f"acme-netdiag 1.2: netdiag.{part}: {why}" for part, why in BROKEN.items())

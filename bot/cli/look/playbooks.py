@@ -115,7 +115,8 @@ def lint(directory: DirectoryArgument = None) -> None:
     faults = lint_directory(place, probes.catalog(), actions.catalog())
     for fault in (*faults, *probes.list_broken_packages(), *actions.list_broken_packages()):
         terminal.print_note(str(fault))
-    for note in list_all_notes(place, probes.catalog(), actions.catalog()):
+    notes = list_all_notes(place, probes.catalog(), actions.catalog())
+    for note in (*notes, *probes.list_shadowed(), *actions.list_shadowed()):
         terminal.print_note(f"note: {note}")
     if faults:
         raise typer.Exit(EXIT_USAGE)

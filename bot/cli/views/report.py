@@ -65,10 +65,7 @@ def render_report(
     parts += _healthy_hosts(answer, [host for host in quiet if host.healthy], whole=whole)
     parts += _unchecked_hosts([host for host in quiet if not host.healthy and not host.idle.keys() & set(named)])
     parts += _idle_playbooks(hosts, named)
-    parts += (
-        Text(f"· {sanitize_text(told, 1_000)}", style="dim")
-        for told in outline.describe_packs(answer.replaced, answer.tuned)
-    )
+    parts += (Text(f"· {sanitize_text(told, 1_000)}", style="dim") for told in outline.describe_overrides(answer))
     return Group(*parts)
 
 

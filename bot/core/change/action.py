@@ -59,3 +59,5 @@ class Action(Generic[P]):
     undone, it runs once more after the rest."""
     reads_late: tuple[str, ...] = ()
     """Probes that are read in a short visit of their own, only when this action is about to be proposed."""
+    package: str = ""
+    """The plugin that provides it, with its version. netdiag sets this when it loads the plugin."""

@@ -9,20 +9,23 @@ from bot.core.playbook.lint_faults import PlaybookError, PlaybookPath
 
 
 def check_links(
-    specs: Sequence[PlaybookSpec], elsewhere: Collection[str] = ()
+    specs: Sequence[PlaybookSpec], elsewhere: Collection[str] = (), layers: Sequence[int] = ()
 ) -> Mapping[int, Sequence[PlaybookError]]:
     """Return the errors between playbooks, by the playbook's index.
 
     These are: two playbooks with one name, `explains` with an unknown finding, findings that explain each other in a
     circle, two playbooks with a finding or a measure of the same id, whose histories would be mixed, and a key of
     `expects` with two types. `elsewhere` has further findings that may be named.
+
+    `layers` has the layer of each playbook. Collisions between layers are not errors: `shadowing` resolves them.
     """
     wrong: dict[int, list[PlaybookError]] = {index: [] for index in range(len(specs))}
     known = {finding.id for spec in specs for finding in spec.findings}
-    causes: dict[str, set[str]] = {}
-    for spec in specs:
+    layers = layers or [0] * len(specs)
+    links: dict[int, dict[str, set[str]]] = {layer: {} for layer in layers}
+    for spec, layer in zip(specs, layers, strict=True):
         for finding in spec.findings:
-            causes.setdefault(finding.id, set()).update(finding.explains)
+            links[layer].setdefault(finding.id, set()).update(finding.explains)
     for index, spec in enumerate(specs):
         first = next(other for other, twin in enumerate(specs) if twin.name == spec.name)
         if first != index:
@@ -34,38 +37,41 @@ def check_links(
                 path = ("findings", number, "explains", position)
                 if symptom not in known and symptom not in elsewhere:
                     wrong[index].append(PlaybookError(path, f'no finding "{symptom}"{suggest_name(symptom, known)}'))
-                elif finding.id in _collect_causes(symptom, causes):
+                elif finding.id in collect_symptoms(symptom, links[layers[index]]):
                     wrong[index].append(
                         PlaybookError(
                             path,
                             f'"{symptom}" also explains "{finding.id}": remove one, they form a circle',
                         )
                     )
-    for index, fault in (*_find_same_ids(specs, "findings"), *_find_same_ids(specs, "measures")):
+    for index, fault in (*_find_same_ids(specs, layers, "findings"), *_find_same_ids(specs, layers, "measures")):
         wrong[index].append(fault)
     for index in range(len(specs)):
         wrong[index].extend(check_same_types(specs, index))
     return wrong
 
 
-def _find_same_ids(specs: Sequence[PlaybookSpec], kind: str) -> Iterator[tuple[int, PlaybookError]]:
-    """The findings or measures whose id another playbook has, by the playbook's index."""
-    owners: dict[str, tuple[int, PlaybookPath]] = {}
+def _find_same_ids(
+    specs: Sequence[PlaybookSpec], layers: Sequence[int], kind: str
+) -> Iterator[tuple[int, PlaybookError]]:
+    """The findings or measures whose id another playbook of their layer has, by the playbook's index."""
+    owners: dict[tuple[int, str], tuple[int, PlaybookPath]] = {}
     for index, spec in enumerate(specs):
         for number, part in enumerate(getattr(spec, kind)):
             path: PlaybookPath = (kind, number, "id")
-            other = owners.setdefault(part.id, (index, path))
+            other = owners.setdefault((layers[index], part.id), (index, path))
             if (owner := specs[other[0]].name) != spec.name:
                 what = f'playbook "{owner}" already has a {kind[:-1]} "{part.id}": use another id'
                 yield index, PlaybookError(path, what, beside=other)
 
 
-def _collect_causes(start: str, causes: Mapping[str, set[str]]) -> set[str]:
+def collect_symptoms(start: str, explains: Mapping[str, set[str]]) -> set[str]:
+    """A finding and all that it explains, directly or through others."""
     seen: set[str] = set()
     todo = [start]
     while todo:
         here = todo.pop()
         if here not in seen:
             seen.add(here)
-            todo.extend(causes.get(here, ()))
+            todo.extend(explains.get(here, ()))
     return seen

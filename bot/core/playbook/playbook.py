@@ -174,6 +174,8 @@ class Playbook:
     """The labels of the host that it reads."""
     label_values: frozenset[tuple[str, str]] = frozenset()
     """Those that it compares with a value, and the value."""
+    shadowed: Mapping[str, str] = field(default_factory=dict)
+    """What it lost to a higher layer or a plugin ("finding ID", "probe NAME"), with the file or package that won."""
 
     @cached_property
     def check_ids(self) -> frozenset[str]:

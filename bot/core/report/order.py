@@ -172,6 +172,11 @@ def describe_packs(replaced: Iterable[str], tuned: Mapping[str, Any]) -> tuple[s
     return tuple(f"{what}: {format_first_names(names, 12)}" for what, names in told if names)
 
 
+def describe_overrides(report: Report) -> tuple[str, ...]:
+    """What packs and plugins changed in the playbooks of this run."""
+    return describe_packs([*report.replaced, *report.shadowed], report.tuned)
+
+
 EMPTY_VALUES: tuple[Any, ...] = (None, "", [], (), {})
 """Values of evidence without information: no pod, no unit, no other process."""
 _SMALL_FRACTION = 0.05

@@ -274,6 +274,8 @@ class Report(_Value):
     """Playbooks that stand in for those of a lower layer, such as netdiag's own, by name, with their file."""
     tuned: Mapping[str, Any] = Field(default_factory=dict)
     """What packs change in the playbooks, by finding or `playbook.parameter`. What is `off` was not looked for."""
+    shadowed: Mapping[str, str] = Field(default_factory=dict, exclude_if=lambda shadowed: not shadowed)
+    """Names that a higher layer or a plugin took over ("finding ID", "probe NAME"), with its file or package."""
     summary: RunSummary | None = None
     """The short answer (`bot.core.report.order`), which people see first."""
     hosts: tuple[HostReport, ...]

@@ -183,6 +183,8 @@ class Probe(Generic[F]):
     """Those of `after` that only name what this probe finds. What they did not see hides nothing from it."""
     watches: bool = False
     """Whether its script keeps running until `$NEXT_SAMPLE`. It then runs after all other probes of its sample."""
+    package: str = ""
+    """The plugin that provides it, with its version. netdiag sets this when it loads the plugin."""
 
     def __hash__(self) -> int:
         """That of its name: what is prepared for the probes of a visit is looked up for each host."""

@@ -176,6 +176,7 @@ def build_report(task: PlannedRun, hosts: Sequence[HostReport], now: datetime) -
         playbooks=tuple(playbook.name for playbook in task.playbooks),
         replaced={playbook.name: playbook.file for playbook in task.playbooks if playbook.replaces},
         tuned={name: value for playbook in task.playbooks for name, value in playbook.tuned.items()},
+        shadowed={name: winner for playbook in task.playbooks for name, winner in playbook.shadowed.items()},
         hosts=tuple(hosts),
     )
     return report.model_copy(update={"summary": outline.summarise_report(report)})

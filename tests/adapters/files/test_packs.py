@@ -10,12 +10,13 @@ import pytest
 from bot.adapters.files.fleet import FilePlaybooks
 from bot.adapters.files.playbooks.cases import run_cases
 from bot.adapters.files.playbooks.folders import PlaybookFolders
-from bot.adapters.files.playbooks.load import lint_playbooks, load_playbooks
+from bot.adapters.files.playbooks.load import lint_playbooks, list_all_notes, load_playbooks
 from bot.adapters.files.playbooks.packs import describe_origin, fetch_packs, read_layers
 from bot.adapters.files.source import stat_files
+from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.errors import ConfigError
 from bot.core.playbook.params import bind_parameters
-from tests.fakes.doctor import ACTIONS, PROBES
+from tests.fakes.doctor import ACTIONS, PROBES, snapshot
 
 PLAYBOOK = """name: {name}
 title: T
@@ -64,11 +65,51 @@ def test_an_own_playbook_is_added_and_replaces_the_one_of_its_name(place: Playbo
     assert loaded["two"].checks[0].say.source == "mine"
 
 
-def test_a_finding_of_two_playbooks_is_refused_with_both_places(place: PlaybookFolders) -> None:
+def test_a_finding_of_two_playbooks_in_one_layer_is_refused_with_both_places(place: PlaybookFolders) -> None:
+    write(place.own[0], "also", finding="one-full")
     write(place.own[0], "mine", finding="one-full")
     (fault,) = lint(place)
-    assert fault.startswith('own/mine.yaml:7: findings.one-full.id: playbook "one" already has a finding "one-full"')
-    assert fault.endswith("(packaged/one.yaml:7)")
+    assert fault.startswith('own/mine.yaml:7: findings.one-full.id: playbook "also" already has a finding "one-full"')
+    assert fault.endswith("(own/also.yaml:7)")
+
+
+def test_a_finding_shadows_that_of_a_lower_layer_and_is_the_one_that_is_tuned(place: PlaybookFolders) -> None:
+    write(place.own[0], "mine", finding="one-full")
+    (place.own[0] / "pack.yaml").write_text("tune: {one-full: info}")
+    loaded = load_playbooks(place, PROBES, ACTIONS)
+    assert (loaded["one"].checks, loaded["mine"].checks[0].worst) == ((), "info")
+    assert loaded["one"].shadowed == {"finding one-full": str(place.own[0] / "mine.yaml")}
+    assert (lint(place), len(list_all_notes(place, PROBES, ACTIONS))) == ([], 1)
+
+
+def test_a_measure_shadows_that_of_a_lower_layer(place: PlaybookFolders) -> None:
+    write(place.own[0], "mine")
+    for file in (place.layers[0] / "one.yaml", place.own[0] / "mine.yaml"):
+        file.write_text(file.read_text() + "measures: [{id: rows, title: Rows, value: size(queues.rows)}]")
+    loaded = load_playbooks(place, PROBES, ACTIONS)
+    assert [rule.playbook for book in loaded.values() for rule in book.measures] == ["mine"]
+    assert (list(loaded["one"].shadowed), loaded["one"].check_ids) == (["measure rows"], {"one-full"})
+
+
+def test_a_circle_across_layers_loses_the_link_of_the_lower_one(place: PlaybookFolders) -> None:
+    write(place.layers[0], "one", explains="two-full")
+    write(place.own[0], "mine", finding="two-full", explains="one-full")
+    loaded = load_playbooks(place, PROBES, ACTIONS)
+    assert [loaded[name].checks[0].explains for name in ("one", "mine")] == [(), ("one-full",)]
+
+
+def test_a_key_of_expect_has_the_type_of_the_higher_layer(place: PlaybookFolders) -> None:
+    write(place.own[0], "mine")
+    reads_it = "  - {id: one-deep, when: expect.depth > 3, severity: warning, say: x}\n"
+    for file, more in (
+        (place.layers[0] / "one.yaml", reads_it + "expects: {depth: {type: integer}}"),
+        (place.own[0] / "mine.yaml", "expects: {depth: {type: string}}"),
+    ):
+        file.write_text(file.read_text() + more)
+    one = load_playbooks(place, PROBES, ACTIONS)["one"]
+    assert (list(one.shadowed), dict(one.expects)) == (["expect.depth"], {})
+    report = diagnose_snapshot([one], snapshot(), {})
+    assert (report.healthy, report.not_applicable) == (("one-full",), ("one-deep",))
 
 
 @pytest.mark.parametrize(

@@ -61,6 +61,8 @@ def _run_folder(folder: Path, playbooks: Mapping[str, Playbook], probes: Probes)
     named = sorted(path.name for path in root.glob("*") if path.is_dir())
     own = [name for name, playbook in playbooks.items() if Path(playbook.file).parent == folder]
     for name in dict.fromkeys([*own, *(name for name in named if name in playbooks)]):
+        if playbooks[name].shadowed:  # its cases need the probe, action or `expects` key that it lost
+            continue
         files = list_case_files(root / name)
         if not files:
             kept = [f"; name {file.name} in one: `recording: {file.name}`" for file in list_yaml_files(root / name)]

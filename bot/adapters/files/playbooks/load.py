@@ -22,6 +22,7 @@ from bot.core.playbook.lint_faults import PlaybookError
 from bot.core.playbook.lint_links import check_links
 from bot.core.playbook.pack import check_tuning, tune_playbook
 from bot.core.playbook.playbook import Playbook
+from bot.core.playbook.shadowing import find_plugin_names, find_retyped_keys, remove_shadowed, shadow_ids
 from bot.core.text import format_first_names
 from bot.core.visit.probe import Probe
 
@@ -34,7 +35,7 @@ def load_playbooks(
 ) -> Mapping[str, Playbook]:
     """Load every playbook of a folder, or of several as layers, by name. Raises one ConfigError with every error.
 
-    `tuned` applies what the packs change. Without it, the playbooks are as they are written.
+    `tuned` applies what packs tune and higher layers shadow. Without it, the playbooks are as they are written.
     """
     found, faults = _read_playbooks(PlaybookFolders.of(directory), probes, actions, tuned=tuned)
     if faults:
@@ -88,10 +89,14 @@ def read_playbook(text: str | bytes, file: str, probes: Probes, actions: Actions
 
 
 def read_specs(directory: Path | PlaybookFolders) -> Sequence[PlaybookSpec]:
-    """The playbooks as written, by name, without the checks of `load_playbooks`. Raises ConfigError."""
+    """The playbooks as written, by name, unchecked and without the findings of a higher layer. Raises ConfigError."""
     chosen = read_layers(PlaybookFolders.of(directory)).choose_files()
-    ordered = sorted(chosen, key=lambda one: one.file.stem)
-    return [validate_document(PlaybookSpec, load(one.data, str(one.file))) for one in ordered]
+    specs = {one: validate_document(PlaybookSpec, load(one.data, str(one.file))) for one in chosen}
+    highest = {finding.id: one.layer for one, spec in specs.items() for finding in spec.findings}
+    return [
+        spec.model_copy(update={"findings": tuple(each for each in spec.findings if highest[each.id] == one.layer)})
+        for one, spec in sorted(specs.items(), key=lambda pair: pair[0].file.stem)
+    ]
 
 
 def _read_playbooks(
@@ -120,20 +125,25 @@ def _read_playbooks(
             broken.add(one.file)
             misnamed = f"{one.file}:1: `tune` and `packs` count in pack.yaml alone: rename this file"
             faults.extend([misnamed] if is_misnamed_pack(one.data) else str(error).split("\n"))
+    read = [
+        (one, _yield_to_user(one, checked, read, shipped=one.file.parent == place.packaged)) for one, checked in read
+    ]
     hidden = layers.list_hidden_names([one for one, _ in read])
-    links = check_links([checked.spec for _, checked in read], hidden)
+    links = check_links([checked.spec for _, checked in read], hidden, [one.layer for one, _ in read])
     for index, (one, checked) in enumerate(read):
         named = () if one.file.stem == checked.spec.name else (PlaybookError(("name",), "must be the file's name"),)
         slips = [note for note in checked.notes if note.loads] if strict else ()
         if wrong := [*named, *checked.wrong, *slips, *links[index]]:
             broken.add(one.file)
-            told = [_name_other_place(fault, one, [other for other, _ in read]) for fault in wrong]
+            told = [_name_other_place(fault, [other for other, _ in read]) for fault in wrong]
             faults.extend(_format_errors(load(one.data, str(one.file)), told))
     found = {checked.playbook.name: checked.playbook for _, checked in read if checked.playbook}
     if leave_out is not None:
         leave_out |= broken
     if broken or (faults and leave_out is None):
         return found, faults
+    if tuned:
+        found = {book.name: book for book in shadow_ids([(one.layer, found[one.file.stem]) for one in chosen])}
     mistuned = [
         error
         for layer in layers.found
@@ -147,6 +157,26 @@ def _read_playbooks(
     ]
 
 
+def _yield_to_user(
+    one: ChosenFile,
+    checked: "_CheckedPlaybook",
+    read: Sequence[tuple[ChosenFile, "_CheckedPlaybook"]],
+    *,
+    shipped: bool,
+) -> "_CheckedPlaybook":
+    """The playbook without the `expects` keys of higher layers and, if it is shipped, the names of plugins."""
+    probes, actions = checked.probes, checked.actions
+    plugins = find_plugin_names(checked.spec, probes, actions) if shipped else {}
+    above = [(theirs.spec, str(other.file)) for other, theirs in read if other.layer > one.layer]
+    shadowed = plugins | find_retyped_keys(checked.spec, above)
+    if not shadowed or (checked.wrong and not plugins):
+        return checked
+    spec = remove_shadowed(checked.spec, shadowed, probes, actions)
+    playbook, wrong = check_playbook(spec, hashlib.sha256(one.data).hexdigest(), probes, actions)
+    playbook = replace(playbook, file=str(one.file), shadowed=shadowed) if playbook else None
+    return replace(checked, spec=spec, playbook=playbook, wrong=wrong, notes=())
+
+
 def _settle(playbook: Playbook, one: ChosenFile, layers: Layers, *, tuned: bool) -> Playbook:
     """The playbook as its own layer and those above it tune it, with the file that it replaces."""
     tunes = [layer.tune for layer in layers.found[one.layer :] if layer.tune] if tuned else []
@@ -154,13 +184,12 @@ def _settle(playbook: Playbook, one: ChosenFile, layers: Layers, *, tuned: bool)
     return replace(playbook, replaces=one.replaces) if one.replaces else playbook
 
 
-def _name_other_place(fault: PlaybookError, here: ChosenFile, files: Sequence[ChosenFile]) -> PlaybookError:
-    """The error with the other place that it is about. The playbook of a lower layer can be replaced."""
+def _name_other_place(fault: PlaybookError, files: Sequence[ChosenFile]) -> PlaybookError:
+    """The error with the other place that it is about."""
     if fault.beside is None:
         return fault
     other, path = files[fault.beside[0]], fault.beside[1]
-    remedy = f", or name this file {other.file.name} to replace that playbook" if other.layer != here.layer else ""
-    return replace(fault, what=f"{fault.what}{remedy} ({load(other.data, str(other.file)).place(path)})")
+    return replace(fault, what=f"{fault.what} ({load(other.data, str(other.file)).place(path)})")
 
 
 @dataclass(frozen=True, slots=True)
@@ -238,6 +267,11 @@ def list_all_notes(directory: Path | PlaybookFolders, probes: Probes, actions: A
         for one in read_layers(place).choose_files():
             if one.file.parent in place.own:
                 told += _list_notes_of_file(one, probes, actions)
+        told += [
+            f"{winner}: replaces {name} of playbook {playbook.name}; rename yours to use both"
+            for playbook in load_valid_playbooks(place, probes, actions)[0].values()
+            for name, winner in playbook.shadowed.items()
+        ]
     return told
 
 

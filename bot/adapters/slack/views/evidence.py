@@ -148,9 +148,7 @@ def full_report_text(report: Report) -> str:
         lines += [f"  ✔ {sanitize_text(name)}" for name in host.healthy]
         lines += [f"  could not be read: {sanitize_text(host.failure.reason, 400)}"] if host.failure else []
         lines.append("")
-    return "\n".join(
-        [*lines, *(sanitize_text(told, 1_000) for told in outline.describe_packs(report.replaced, report.tuned))]
-    )
+    return "\n".join([*lines, *(sanitize_text(told, 1_000) for told in outline.describe_overrides(report))])
 
 
 def _finding_rows(finding: Finding) -> Iterator[str]:
@@ -286,9 +284,7 @@ def _healthy_runs(host: HostReport, report: Report) -> Iterator[Element]:
     yield text_run(f"{count} on {host.host} found nothing wrong. ", bold=True)
     if names:
         yield text_run(f"Among them: {format_first_names([sanitize_text(name, 80) for name in names], MAX_NAMES)}.")
-    yield from (
-        text_run(f" {told[:1].upper()}{told[1:]}.") for told in outline.describe_packs(report.replaced, report.tuned)
-    )
+    yield from (text_run(f" {told[:1].upper()}{told[1:]}.") for told in outline.describe_overrides(report))
 
 
 def _has_evidence(host: HostReport) -> bool:

@@ -1,0 +1,104 @@
+"""Resolves name collisions in favour of the user, so that no release can break a playbook by adding a name.
+
+A higher layer shadows the findings, measures and `expects` keys of the layers below it. A plugin shadows netdiag's
+probe or action of the same name. `Playbook.shadowed` records what a playbook lost.
+"""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from bot.core.change.action import Action
+from bot.core.playbook.file_format import FindingSpec, OfferSpec, PlaybookSpec
+from bot.core.playbook.lint import check_playbook
+from bot.core.playbook.lint_faults import PlaybookPath
+from bot.core.playbook.lint_links import collect_symptoms
+from bot.core.playbook.playbook import Playbook
+from bot.core.visit.probe import Probe
+
+Probes = Mapping[str, Probe[Any]]
+Actions = Mapping[str, Action[Any]]
+
+
+def find_plugin_names(spec: PlaybookSpec, probes: Probes, actions: Actions) -> dict[str, str]:
+    """The probes and actions of a shipped playbook that a plugin shadows, as {"probe NAME": package}."""
+    offered = [name for finding in spec.findings for offer in finding.offer for name in _list_actions(offer)]
+    packages = {f"probe {name}": probes[name].package for name in spec.probes if name in probes}
+    packages |= {f"action {name}": actions[name].package for name in offered if name in actions}
+    return {name: package for name, package in packages.items() if package}
+
+
+def find_retyped_keys(spec: PlaybookSpec, above: Sequence[tuple[PlaybookSpec, str]]) -> dict[str, str]:
+    """The `expects` keys that a higher playbook declares with another type, as {"expect.KEY": its file}."""
+    return {
+        f"expect.{key}": file
+        for other, file in above
+        for key, own in spec.expects.items()
+        if key in other.expects and (own.type, own.of) != (other.expects[key].type, other.expects[key].of)
+    }
+
+
+def remove_shadowed(spec: PlaybookSpec, shadowed: Collection[str], probes: Probes, actions: Actions) -> PlaybookSpec:
+    """A playbook without these probes, actions and `expects` keys.
+
+    Offers and measures that need one are dropped. A finding that needs one keeps its id, and says why it was not
+    checked. The type checker finds them: they are the parts that no longer compile.
+    """
+    findings = [
+        one.model_copy(update={"offer": tuple(offer for offer in one.offer if not _offers_any(offer, shadowed))})
+        for one in spec.findings
+    ]
+    expects = {key: one for key, one in spec.expects.items() if f"expect.{key}" not in shadowed}
+    kept_probes = tuple(name for name in spec.probes if f"probe {name}" not in shadowed)
+    spec = spec.model_copy(update={"probes": kept_probes, "findings": tuple(findings)})
+    # Without any declared key, `expect` is untyped and every use of it would compile.
+    typed = {"_": next(iter(spec.expects.values()))} if spec.expects and not expects else expects
+    _, errors = check_playbook(spec.model_copy(update={"expects": typed}), "", probes, actions)
+    broken: set[PlaybookPath] = {error.path[:2] for error in errors}
+    # `netdiag path` would take a check that does not apply for a hop that lets the connection through.
+    outcome = "unknown" if spec.on_path and spec.on_request else "not_applicable"
+    needs = " or ".join(name for name in shadowed if not name.startswith("action "))
+    when = f'{outcome}("it needs {needs}, which yours replaces")'
+    findings = [_skip(one, when) if ("findings", number) in broken else one for number, one in enumerate(findings)]
+    measures = [one for number, one in enumerate(spec.measures) if ("measures", number) not in broken]
+    return spec.model_copy(update={"expects": expects, "findings": tuple(findings), "measures": tuple(measures)})
+
+
+def shadow_ids(layered: Sequence[tuple[int, Playbook]]) -> list[Playbook]:
+    """The playbooks, each without the findings and measures that a higher layer also has. The lowest layer is first.
+
+    If `explains` forms a circle across layers, the link from the lower layer to the higher one is dropped.
+    """
+    findings = {check.id: (layer, book.file) for layer, book in layered for check in book.checks}
+    measures = {rule.id: (layer, book.file) for layer, book in layered for rule in book.measures}
+    links = {check.id: set(check.explains) for _, book in layered for check in book.checks}
+    resolved = []
+    for layer, book in layered:
+        higher = {name: file for name, (owner, file) in findings.items() if owner > layer}
+        lost = {f"finding {check.id}": higher[check.id] for check in book.checks if check.id in higher}
+        lost |= {f"measure {rule.id}": measures[rule.id][1] for rule in book.measures if measures[rule.id][0] > layer}
+        checks = []
+        for check in (check for check in book.checks if check.id not in higher):
+            circular = {name for name in check.explains if name in higher and check.id in collect_symptoms(name, links)}
+            explains = tuple(name for name in check.explains if name not in circular)
+            checks.append(replace(check, explains=explains) if circular else check)
+        rules = tuple(rule for rule in book.measures if measures[rule.id][0] == layer)
+        changed = lost or any(new is not old for new, old in zip(checks, book.checks, strict=True))
+        resolved.append(
+            replace(book, checks=tuple(checks), measures=rules, shadowed={**book.shadowed, **lost}) if changed else book
+        )
+    return resolved
+
+
+def _list_actions(offer: OfferSpec | None) -> list[str]:
+    return [offer.action, *_list_actions(offer.then)] if offer else []
+
+
+def _offers_any(offer: OfferSpec, shadowed: Collection[str]) -> bool:
+    return any(f"action {name}" in shadowed for name in _list_actions(offer))
+
+
+def _skip(finding: FindingSpec, when: str) -> FindingSpec:
+    return FindingSpec.model_validate(
+        {"id": finding.id, "title": finding.title, "when": when, "severity": "warning", "say": "not checked"}
+    )
