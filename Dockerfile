@@ -10,6 +10,7 @@ RUN python -m venv /venv \
  && /venv/bin/pip install --no-cache-dir --no-deps --require-hashes -r requirements.lock
 COPY pyproject.toml README.md LICENSE slack-manifest.yaml ./
 COPY bot ./bot
+COPY netdiag_demo ./netdiag_demo
 COPY playbooks ./playbooks
 COPY docs ./docs
 COPY deploy ./deploy

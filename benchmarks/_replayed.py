@@ -2,7 +2,7 @@
 
     python -m benchmarks._replayed 100 healthy
 
-Each host replays a recording of `bot/demo`, with addresses of its own. What the hosts would do costs nothing here, and
+Each host replays a recording of the demo, with addresses of its own. What the hosts would do costs nothing here, and
 what it takes to replay them is not counted. Prints one JSON object: CPU seconds and peak memory in MB of each part.
 """
 
@@ -34,13 +34,13 @@ from bot.core.report.report import HostReport
 from bot.core.report.request import RunRequest
 from bot.core.sweep.sweep import IntervalSchedule, Sweep
 from bot.core.visit.snapshot import VisitResult
-from bot.demo.fleet.replay import RECORDINGS
 from bot.engine.diagnosis.run import PlannedRun, plan_run, read_hosts, record_run
 from bot.engine.ports.hosts import ProgramOutput, Shell
 from bot.engine.sweep.claimed_run import claim_manual_run
 from bot.engine.sweep.no_chat import NoSweepMessages
 from bot.engine.sweep.sweeper import Sweeper
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
+from netdiag_demo.fleet.replay import RECORDINGS
 
 LOAD, JUDGE, COMPARE = "load the inventory", "parse and judge", "compare hosts"
 FIRST, SECOND = "store the first run", "store the second run, with its digest"

@@ -19,10 +19,10 @@ from bot.app import open_app
 from bot.app.serve import run_bot
 from bot.core.garbage import keep_for_good
 from bot.core.hosts.host import Host, HostFailure, Transport
-from bot.demo.fleet.inventory_files import write_policy, write_yaml
-from bot.demo.fleet.replay import RECORDINGS
 from bot.engine.ports.hosts import ProgramOutput, Shell
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
+from netdiag_demo.fleet.inventory_files import write_policy, write_yaml
+from netdiag_demo.fleet.replay import RECORDINGS
 
 ANSWER_TIME = 3.0
 """Seconds that a host takes to answer."""

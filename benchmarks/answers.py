@@ -20,8 +20,8 @@ from pathlib import Path
 from benchmarks import Effort, ProgressPrinter
 from benchmarks._figures import Result, Table, format_spread
 from benchmarks._sweeping_bot import write_fleet
-from bot.demo.slack import LocalSlack, StoredMessage
-from bot.demo.slack.outcome import Outcome
+from netdiag_demo.slack import LocalSlack, StoredMessage
+from netdiag_demo.slack.outcome import Outcome
 
 TITLE = "how long people wait while the bot sweeps"
 SIZE, QUICK_SIZE = 1_000, 100

@@ -25,8 +25,8 @@ from bot import actions, probes
 from bot.adapters.files.playbooks.load import load_playbooks
 from bot.core.playbook.playbook import required_by_playbooks
 from bot.core.visit.program import compose_program, with_dependencies
-from bot.demo.fleet import cgroups
 from bot.settings import CHECKED_OUT_PLAYBOOKS
+from netdiag_demo.fleet import cgroups
 
 TITLE = "fan-out over SSH: netdiag, parallel-ssh, ssh with ControlMaster"
 WINDOW = 0.2

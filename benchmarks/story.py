@@ -25,10 +25,10 @@ from benchmarks._relay import Relay, TrafficCount, start_relays
 from bot.adapters.files.inventory import load_inventory
 from bot.app import App, open_app
 from bot.app.serve import run_bot
-from bot.demo import Fleet, fleet_unavailable_reason
-from bot.demo.slack import LocalSlack
-from bot.demo.slack.model import Json
 from bot.settings import CHECKED_OUT_PLAYBOOKS, Settings
+from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo.slack import LocalSlack
+from netdiag_demo.slack.model import Json
 
 TITLE = "from the slash command to the verdict"
 ROOM, ASKER = "#netops", "alice"

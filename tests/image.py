@@ -25,7 +25,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from bot.demo.slack import LocalSlack
+from netdiag_demo.slack import LocalSlack
 
 ROOT = Path(__file__).parents[1]
 IMAGE = "netdiag:local"

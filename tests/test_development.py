@@ -37,7 +37,7 @@ findings:
 def checkout(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A copy of this checkout, with its compiled files, and with the examples in it."""
     here = tmp_path_factory.mktemp("development")
-    for part in ("bot", "playbooks", "tests"):
+    for part in ("bot", "netdiag_demo", "playbooks", "tests"):
         shutil.copytree(ROOT / part, here / part)
     shutil.copy(ROOT / "pyproject.toml", here)
     for name, text in EXAMPLES.items():

@@ -48,10 +48,10 @@ from bot.core.visit.output import VisitOutput, parse_output, parse_readings
 from bot.core.visit.probe import Reading, Unknown
 from bot.core.visit.program import compose_program, sample_numbers
 from bot.core.visit.recording import dump_recording, load_recording
-from bot.demo.fleet.replay import RECORDINGS
 from bot.engine.ports.store import VisitResults
 from bot.probes import catalog, units
 from bot.settings import load_settings
+from netdiag_demo.fleet.replay import RECORDINGS
 from tests.fakes.alerts import body
 from tests.fakes.approval import change, ground, plan
 from tests.fakes.hostile_text import NAMES, markup_left, steering, texts

@@ -12,7 +12,7 @@ from importlib import import_module
 from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from pathlib import Path
-from types import ModuleType
+from types import CodeType, ModuleType
 from typing import Any
 
 MOVED: dict[str, str] = dict(
@@ -33,6 +33,10 @@ class _GoneModule(ModuleType):
     """A module of an earlier release that is no file any more."""
 
     def __getattr__(self, name: str) -> Any:
+        if name == "__all__":  # for `from module import *`
+            today = import_module(MOVED[self.__name__])
+            renamed = [key.partition(":")[2] for key in MOVED if key.startswith(f"{self.__name__}:")]
+            return [one for one in (*getattr(today, name, vars(today)), *renamed) if not one.startswith("_")]
         if name.startswith("__") or f"{self.__name__}.{name}" in MOVED:  # a module inside is imported by itself
             raise AttributeError(f"module {self.__name__!r} has no attribute {name!r}")
         return _load_moved(self.__name__, name)
@@ -73,8 +77,8 @@ class _MovedFinder(MetaPathFinder, Loader):
         if name not in MOVED:
             return None
         spec = PathFinder.find_spec(name, path, target)
-        if spec is None:
-            return ModuleSpec(name, self, is_package=True)
+        if spec is None or spec.origin is None:  # no origin: only a leftover directory, such as one with __pycache__
+            return ModuleSpec(name, self, is_package=not name.endswith(".__main__"))
         if isinstance(spec.loader, SourceFileLoader):
             spec.loader = _ChangedModuleLoader(spec.loader.name, spec.loader.path)
         return spec
@@ -85,6 +89,11 @@ class _MovedFinder(MetaPathFinder, Loader):
 
     def exec_module(self, module: ModuleType) -> None:
         """There is nothing to run."""
+
+    def get_code(self, name: str) -> CodeType:
+        """The code that `python -m` runs for a package that moved."""
+        source = f"import runpy; runpy.run_module({MOVED[name]!r}, run_name='__main__', alter_sys=True)"
+        return compile(source, f"<{name}>", "exec")
 
 
 def find_moved_modules() -> None:

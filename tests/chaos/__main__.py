@@ -13,7 +13,7 @@ from pathlib import Path
 
 import structlog
 
-from bot.demo import fleet_unavailable_reason
+from netdiag_demo import fleet_unavailable_reason
 from tests.chaos.campaign import FAULTS, LEFT_OUT, NOT_TRIED, POINTS, Campaign, Point, Result
 from tests.chaos.disturbances import DISTURBANCES
 from tests.chaos.moments import MOMENTS

@@ -11,7 +11,7 @@ from pathlib import Path
 from bot.adapters.files.inventory import load_inventory
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.errors import RequestError
-from bot.demo import Fleet
+from netdiag_demo import Fleet
 from tests.chaos.disturbances import DISTURBANCES, HOUR, Disturbance
 from tests.chaos.host import KEY, ChaosHost
 from tests.chaos.moments import MOMENTS, Moment, Stage

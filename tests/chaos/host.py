@@ -13,7 +13,7 @@ from bot.core.change.action import Action, Params, Refused
 from bot.core.change.change import HostCheck, Plan, Undo
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
-from bot.demo import Fleet
+from netdiag_demo import Fleet
 
 KEY = "net.core.somaxconn"
 ROOM = "/chaos"

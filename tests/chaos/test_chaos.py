@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.demo import fleet_unavailable_reason
+from netdiag_demo import fleet_unavailable_reason
 from tests.chaos.campaign import POINTS, Campaign
 
 QUICK = (

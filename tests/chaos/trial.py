@@ -20,8 +20,8 @@ from bot.core.hosts.host import Host, Inventory
 from bot.core.people import Actor, Standing
 from bot.core.report.report import Finding, Offer, Severity
 from bot.core.visit.snapshot import Snapshot
-from bot.demo.fleet.inventory_files import build_policy, write_yaml
 from bot.engine.change.kill_switch import clear_kill_switch, set_kill_switch
+from netdiag_demo.fleet.inventory_files import build_policy, write_yaml
 from tests.chaos.bot import Bot, Clock
 from tests.chaos.host import ChaosHost
 from tests.chaos.moments import GATES, Moment, Stage

@@ -29,9 +29,9 @@ from bot.app.running import (
 from bot.app.this_machine import SystemClock
 from bot.core.errors import Unavailable
 from bot.core.timestamps import format_timestamp
-from bot.demo.slack import LocalSlack
 from bot.engine.change.worker import HEARTBEAT_KEY
 from bot.settings import Settings, load_settings
+from netdiag_demo.slack import LocalSlack
 from tests.adapters.http.test_serving import running
 from tests.fakes.clock import FakeClock
 from tests.fakes.journal import MemoryJournal

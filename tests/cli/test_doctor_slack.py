@@ -13,10 +13,10 @@ from bot.adapters.slack.tokens import find_token_faults
 from bot.adapters.store import Store
 from bot.app.doctor_checks import run_checks
 from bot.app.doctor_finding import DoctorFinding
-from bot.demo.slack import LocalSlack, Person, UserGroup
-from bot.demo.slack.organisation import Organisation
-from bot.demo.slack.seed import PEOPLE
 from bot.settings import load_settings
+from netdiag_demo.slack import LocalSlack, Person, UserGroup
+from netdiag_demo.slack.organisation import Organisation
+from netdiag_demo.slack.seed import PEOPLE
 from tests.fakes.clock import FakeClock
 
 LEFT = (

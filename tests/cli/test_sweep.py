@@ -20,8 +20,8 @@ from bot.core.sweep.digest import AffectedHost, Digest, DigestItem, NewsKind, Op
 from bot.core.sweep.sweep import IntervalSchedule, Sweep
 from bot.core.timestamps import format_timestamp
 from bot.core.trends.outlook import MovedMeasure
-from bot.demo.fleet.replay import write_recorded_inventory
 from bot.engine.change.worker import HEARTBEAT_KEY
+from netdiag_demo.fleet.replay import write_recorded_inventory
 from tests.cli.conftest import Netdiag
 
 ROOT = Path(__file__).parents[2]

@@ -146,3 +146,31 @@ def test_the_package_of_an_old_module_loads_nothing_by_itself() -> None:
 def test_a_module_that_never_was_is_still_an_error() -> None:
     with pytest.raises(ModuleNotFoundError, match=r"bot\.core\.never"):
         import_module("bot.core.never")
+
+
+def test_a_moved_package_still_runs_as_a_program() -> None:
+    ran = subprocess.run([sys.executable, "-m", "bot.demo", "--help"], capture_output=True, text=True, check=False)
+    assert ran.returncode == 0, ran.stderr
+    assert ran.stdout.startswith("usage: python -m netdiag_demo")
+
+
+def test_a_star_import_of_a_moved_module_gives_its_names() -> None:
+    ran = run_python("from bot.demo.plan import *\nprint(plan.__name__, FleetLayout.__module__)")
+    assert ran.stdout == "plan_fleet netdiag_demo.fleet.plan\n", ran.stderr
+
+
+def test_a_leftover_directory_does_not_hide_a_moved_package(tmp_path: Path) -> None:
+    (tmp_path / "demo/__pycache__").mkdir(parents=True)
+    ran = run_python(
+        f"import bot\nbot.__path__.append({str(tmp_path)!r})\n"
+        "from bot.demo import FleetError\nprint(FleetError.__module__)"
+    )
+    assert ran.stdout == "netdiag_demo.fleet.machine\n", ran.stderr
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_the_old_constants_of_the_demo_point_at_its_files() -> None:
+    assert (import_module("bot.demo.replay").RECORDINGS / "node-3.yaml").is_file()
+    assert (import_module("bot.demo.fleet.disk").HERE / "host/boot.sh").is_file()
+    assert (import_module("bot.demo.slack.page").STATIC / "index.html").is_file()
+    assert any(path.is_file() for path in import_module("bot.workspace.manifest").PLACES)

@@ -14,7 +14,7 @@ import pytest
 import pytest_asyncio
 import yaml
 
-from bot.demo import Fleet, fleet_unavailable_reason
+from netdiag_demo import Fleet, fleet_unavailable_reason
 from tests.e2e.scene import PEOPLE, Scene, set_up
 
 NETDIAG = [sys.executable, "-m", "bot"]

@@ -16,8 +16,8 @@ from typing import Any, TypeVar
 
 from bot.adapters.http.readiness import ask_readiness
 from bot.core.errors import ConfigError
-from bot.demo.slack import LocalSlack
-from bot.demo.slack.model import Person
+from netdiag_demo.slack import LocalSlack
+from netdiag_demo.slack.model import Person
 from tests.adapters.ssh.servers import BASE, SSHD, keygen
 from tests.e2e.manual import ROOT
 

@@ -16,9 +16,9 @@ from bot.core.change.approval import ChangeRecord, Declined, Transitioned
 from bot.core.people import Actor
 from bot.core.report.report import HostReport, Proposal
 from bot.core.report.request import RunRequest
-from bot.demo import Fleet
-from bot.demo.fleet.disk import find_python
 from bot.settings import Settings
+from netdiag_demo import Fleet
+from netdiag_demo.fleet.disk import find_python
 
 PLAYBOOKS = Path(__file__).parents[2] / "playbooks"
 PEOPLE = {"alice": {"terminal": "root"}, "bob": {"terminal": "daemon"}, "carol": {"terminal": "nobody"}}

@@ -14,7 +14,7 @@ import pytest
 import yaml
 
 from bot.adapters.files.first_files import FirstPerson, write_policy
-from bot.demo import fleet_unavailable_reason
+from netdiag_demo import fleet_unavailable_reason
 from tests.e2e.conftest import Demo, start_demo, stop_demo
 
 WITHOUT_ADMIN = """

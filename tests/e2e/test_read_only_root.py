@@ -19,7 +19,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from bot.demo.slack import LocalSlack
+from netdiag_demo.slack import LocalSlack
 
 ROOT = Path(__file__).parents[2]
 NOBODY = 64_123
@@ -63,7 +63,8 @@ def python(place: Path) -> Path:
     (wheel,) = place.glob("*.whl")
     with zipfile.ZipFile(wheel) as packed:
         packed.extractall(site)
-    subprocess.run([sys.executable, "-m", "compileall", "-q", site / "bot"], check=True)  # as an installation does
+    packages = (site / "bot", site / "netdiag_demo")
+    subprocess.run([sys.executable, "-m", "compileall", "-q", *packages], check=True)  # as an installation does
     for library in locked():
         for file in sorted({site.joinpath(*part.parts[:1]) for part in library.files or () if part.parts[0] != ".."}):
             if not file.exists():
@@ -134,6 +135,17 @@ def test_what_people_look_up_comes_with_the_package(python: Path) -> None:
     done = subprocess.run([python, "-I", "-c", look, *words], cwd="/", check=True, capture_output=True, text=True)
     for part in ("accept-queue-overflow", "\n# Slack\n", "\nself_approval: never\n", "display_information:", '"$defs"'):
         assert part in done.stdout, part
+
+
+def test_the_demo_comes_with_the_package(python: Path) -> None:
+    code = (
+        "from netdiag_demo.fleet import disk, replay; from netdiag_demo.slack import manifest, page\n"
+        "files = disk.HERE / 'host/boot.sh', replay.RECORDINGS / 'node-3.yaml', page.STATIC / 'index.html'\n"
+        "print(*filter(lambda file: file.is_file(), (*files, *manifest.MANIFEST_PATHS)), sep='\\n')"
+    )
+    found = subprocess.check_output([python, "-I", "-c", code], text=True).splitlines()
+    assert [Path(file).name for file in found] == ["boot.sh", "node-3.yaml", "index.html", "slack-manifest.yaml"]
+    assert all(Path(file).is_relative_to(python.parents[1]) for file in found)
 
 
 def test_a_picture_can_be_drawn_there(python: Path, prison: dict[str, str]) -> None:

@@ -18,8 +18,8 @@ import pytest
 from bot.adapters.store import Store
 from bot.app import SystemClock
 from bot.core.sweep.run import RunPhase, SweepRun
-from bot.demo.slack import LocalSlack
-from bot.demo.slack.model import StoredMessage
+from netdiag_demo.slack import LocalSlack
+from netdiag_demo.slack.model import StoredMessage
 
 ROOT = Path(__file__).parents[2]
 HOSTS = "hosts: {here: {address: localhost, transport: local, sudo: false}}\n"

@@ -16,8 +16,8 @@ from typing import Any
 import pytest
 
 from bot.app import open_app
-from bot.demo import Fleet, fleet_unavailable_reason
 from bot.settings import Settings
+from netdiag_demo import Fleet, fleet_unavailable_reason
 
 ROOT = Path(__file__).parents[2]
 PEOPLE = {"alice": {"terminal": "root"}, "bob": {"terminal": "daemon"}}

@@ -16,7 +16,7 @@ from bot.probes import catalog
 from tests.fakes.clock import FakeClock
 
 ROOT = Path(__file__).parents[2]
-DEMO, CASES = ROOT / "bot/demo/fleet/recordings", ROOT / "playbooks/cases"
+DEMO, CASES = ROOT / "netdiag_demo/fleet/recordings", ROOT / "playbooks/cases"
 SETTINGS = {"host net.core.somaxconn": "4096"}
 UNREACHABLE = HostFailure(cause=FailureCause.UNREACHABLE, reason="no route to host", remedy="see to its network")
 

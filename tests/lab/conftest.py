@@ -5,8 +5,8 @@ from collections.abc import AsyncIterator, Sequence
 import pytest
 import pytest_asyncio
 
-from bot.demo import Fleet, fleet_unavailable_reason
-from bot.demo.fleet.faults import heal_all_faults
+from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo.fleet.faults import heal_all_faults
 
 REPEATS = "--incident-repeats"
 

@@ -10,8 +10,8 @@ from bot.core.change.approval import ChangeRecord, Transitioned
 from bot.core.people import Actor
 from bot.core.report.report import HostReport, Proposal
 from bot.core.report.request import RunRequest
-from bot.demo import Fleet
 from bot.settings import Settings
+from netdiag_demo import Fleet
 from tests.lab.books import PLAYBOOKS
 
 PEOPLE = {"alice": {"terminal": "root"}, "bob": {"terminal": "daemon"}, "carol": {"terminal": "nobody"}}

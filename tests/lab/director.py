@@ -2,7 +2,7 @@
 
 from collections import Counter
 
-from bot.demo import Fleet
+from netdiag_demo import Fleet
 
 CALL = """\
 import socket, sys

@@ -10,8 +10,8 @@ from bot.core.change.approval import ChangeRecord
 from bot.core.people import Actor, Standing
 from bot.core.report.report import Finding, HostReport, Proposal, Risk, Status
 from bot.core.report.request import RunRequest
-from bot.demo import Fleet
 from bot.settings import Settings
+from netdiag_demo import Fleet
 from tests.lab.books import PLAYBOOKS
 
 ALICE, BOB, CAROL = (Actor("terminal", name) for name in ("alice", "bob", "carol"))

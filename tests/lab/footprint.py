@@ -2,8 +2,8 @@
 
 from bot.core.hosts.host import Host
 from bot.core.visit.snapshot import Snapshot
-from bot.demo import Fleet
 from bot.engine.diagnosis.observe import Observer
+from netdiag_demo import Fleet
 from tests.lab.books import shipped
 
 # The state of a host without anything that changes by itself, such as counters, clocks and neighbours.

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.demo.fleet.client_counts import count_requests
+from netdiag_demo.fleet.client_counts import count_requests
 
 RECREATE_POD = "sh /etc/netdiag-demo/pod.sh remove nginx && service nginx start"
 """Creates a new network namespace, with somaxconn 128 and new counters."""

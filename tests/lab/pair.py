@@ -8,9 +8,9 @@ from typing import Any
 
 from bot.core.hosts.host import HostFailure
 from bot.core.report.request import RunRequest
-from bot.demo import Fleet
-from bot.demo.fleet import faults
 from bot.probes.keepalived_log.events import QUIET
+from netdiag_demo import Fleet
+from netdiag_demo.fleet import faults
 from tests.lab.desk import ASKER, PEOPLE, Desk, desk
 
 Hosts = Mapping[str, Mapping[str, Any]]

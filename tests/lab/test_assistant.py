@@ -17,9 +17,9 @@ from mcp.client.stdio import StdioServerParameters, stdio_client
 from bot.adapters.store import Store
 from bot.app import SystemClock
 from bot.core.change.approval import ChangeState
-from bot.demo import Fleet
-from bot.demo.fleet.inventory_files import write_sweeps
-from bot.demo.slack import LocalSlack, StoredMessage
+from netdiag_demo import Fleet
+from netdiag_demo.fleet.inventory_files import write_sweeps
+from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.adapters.ssh.servers import free_port
 from tests.e2e.test_sweeps import served
 from tests.engine.assistant.test_service import leave_out_hosts_text

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from bot.demo.fleet.control import list_running_fleets, select_fleet
-from bot.demo.fleet.extra_hosts import PARTS, get_part_hosts
-from bot.demo.fleet.faults import FAULTS
-from bot.demo.fleet.machine import FleetError
+from netdiag_demo.fleet.control import list_running_fleets, select_fleet
+from netdiag_demo.fleet.extra_hosts import PARTS, get_part_hosts
+from netdiag_demo.fleet.faults import FAULTS
+from netdiag_demo.fleet.machine import FleetError
 
 ROOT = Path(__file__).resolve().parents[2]
 needs_hosts = pytest.mark.parts("queue")
@@ -20,7 +20,7 @@ needs_hosts = pytest.mark.parts("queue")
 
 def demo(*words: str, stdin: str = "") -> "subprocess.CompletedProcess[str]":
     return subprocess.run(
-        [sys.executable, "-m", "bot.demo", *words],
+        [sys.executable, "-m", "netdiag_demo", *words],
         input=stdin, capture_output=True, text=True, timeout=120, check=False, cwd=ROOT,
         env={**os.environ, "PYTHONPATH": str(ROOT)},
     )  # fmt: skip

@@ -16,8 +16,8 @@ from bot.core.change.approval import ChangeRecord, ChangeState, Effect
 from bot.core.hosts.host import Inventory
 from bot.core.report.report import Finding, HostReport
 from bot.core.visit.snapshot import Snapshot
-from bot.demo import Fleet
 from bot.engine.diagnosis.observe import Observer, diagnose_host
+from netdiag_demo import Fleet
 from tests.lab.books import CATALOG, shipped
 from tests.lab.conftest import PEOPLE
 from tests.lab.doctor import doctor

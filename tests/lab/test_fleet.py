@@ -15,11 +15,11 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
-from bot.demo import Fleet, FleetError
-from bot.demo.fleet.cgroups import get_fleet_group
-from bot.demo.fleet.instance_number import REGISTRY, read_note
-from bot.demo.fleet.machine import start_time
-from bot.demo.fleet.plan import plan_fleet
+from netdiag_demo import Fleet, FleetError
+from netdiag_demo.fleet.cgroups import get_fleet_group
+from netdiag_demo.fleet.instance_number import REGISTRY, read_note
+from netdiag_demo.fleet.machine import start_time
+from netdiag_demo.fleet.plan import plan_fleet
 from tests.lab.nginx_pod import RECREATE_POD, clients_fail, clients_recover
 
 pytestmark = [
@@ -434,7 +434,7 @@ async def test_a_frozen_and_cut_fleet_goes_down_too(tmp_path: Path) -> None:
 
 OWNER = """
 import asyncio, sys
-from bot.demo import Fleet
+from netdiag_demo import Fleet
 async def main():
     async with Fleet.up(sys.argv[1], hosts=1) as fleet:
         print(fleet.instance, fleet._guardian.pid, *fleet._pids.values(), flush=True)
@@ -483,7 +483,7 @@ async def test_what_a_killed_guardian_left_is_cleared_by_the_next_fleet(tmp_path
         process.kill()
         process.wait()
         assert "unreachable" in output("ip", "route", "show", "root", plan_fleet(trace.instance, 1).block)
-        claim = "from bot.demo.fleet.instance_number import claim_instance as claim; claim().release()"
+        claim = "from netdiag_demo.fleet.instance_number import claim_instance as claim; claim().release()"
         output("unshare", "--net", sys.executable, "-c", claim)  # as a fleet does that cannot remove the route
         async with Fleet.up(tmp_path / "next", hosts=1):
             assert not [word for word in trace.left() if word.startswith(("process", "namespace"))]
@@ -526,7 +526,7 @@ async def test_where_overlay_cannot_be_had_hosts_are_made_of_bind_mounts_and_say
 
 INNER = """
 import asyncio, json
-from bot.demo import Fleet
+from netdiag_demo import Fleet
 async def main():
     async with Fleet.up("/var/lib/inner", hosts=3) as fleet:
         tick = "(while :; do date +%s%N >/tmp/tick; sleep 0.05; done) >/dev/null 2>&1 &"

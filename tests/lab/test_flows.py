@@ -14,7 +14,7 @@ from cryptography.x509.oid import NameOID
 
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import Finding
-from bot.demo import Fleet
+from netdiag_demo import Fleet
 from tests.lab.desk import PEOPLE, Desk, desk, offered
 from tests.lab.test_field import PEER
 

@@ -10,10 +10,10 @@ import pytest_asyncio
 from bot.core.report.report import Finding, HostReport, Severity
 from bot.core.trends.findings import add_trend_findings
 from bot.core.trends.forecast import LOOK_BACK
-from bot.demo import Fleet, fleet_unavailable_reason
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.ports.store import VisitResults
 from bot.engine.trends.load_history import load_trend_history
+from netdiag_demo import Fleet, fleet_unavailable_reason
 from tests.lab.desk import PEOPLE, Desk, desk
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")

@@ -11,9 +11,9 @@ import pytest_asyncio
 from bot.adapters.files.inventory import load_inventory
 from bot.adapters.ssh import HostShell
 from bot.core.hosts.host import HostFailure
-from bot.demo import Fleet, FleetError
-from bot.demo.fleet.extra_hosts import PARTS, get_part_hosts
-from bot.demo.fleet.plan import plan_fleet
+from netdiag_demo import Fleet, FleetError
+from netdiag_demo.fleet.extra_hosts import PARTS, get_part_hosts
+from netdiag_demo.fleet.plan import plan_fleet
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 needs_guests = pytest.mark.parts("memory")

@@ -16,8 +16,8 @@ import pytest_asyncio
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import HostReport, Offer, Severity, Status
 from bot.core.visit.snapshot import Snapshot
-from bot.demo import Fleet, fleet_unavailable_reason
-from bot.demo.fleet.disk import find_python
+from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo.fleet.disk import find_python
 from tests.lab.desk import ASKER, PEOPLE, Desk, desk, offered
 from tests.lab.nginx_pod import RECREATE_POD, clients_fail, clients_recover
 

@@ -18,11 +18,11 @@ from bot.core.change.wish import ChangeWish
 from bot.core.path.question import parse_question
 from bot.core.people import Standing
 from bot.core.report.report import Finding, Status
-from bot.demo import Fleet
-from bot.demo.fleet import faults
-from bot.demo.fleet.faults.ipvs import EMPTY_CONNECTION_TABLE
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.probes.ipvs.script import write_script
+from netdiag_demo import Fleet
+from netdiag_demo.fleet import faults
+from netdiag_demo.fleet.faults.ipvs import EMPTY_CONNECTION_TABLE
 from tests.lab.books import shipped
 from tests.lab.director import calls, servers
 from tests.lab.doctor import ALICE, BOB, Doctor, doctor, found

@@ -12,8 +12,8 @@ from bot.adapters.ssh import HostShell
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.hosts.host import HostFailure
 from bot.core.report.report import HostReport, Status
-from bot.demo import Fleet, fleet_unavailable_reason
-from bot.demo.fleet import faults
+from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo.fleet import faults
 from tests.lab.desk import PEOPLE, Desk, desk, offered
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")

@@ -9,8 +9,8 @@ import pytest_asyncio
 
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import Status
-from bot.demo import Fleet, fleet_unavailable_reason
-from bot.demo.fleet import faults
+from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo.fleet import faults
 from tests.lab.desk import PEOPLE, Desk, desk, offered
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")

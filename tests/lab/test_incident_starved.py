@@ -14,11 +14,11 @@ import pytest_asyncio
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import HostReport
 from bot.core.report.request import RunRequest
-from bot.demo import Fleet
-from bot.demo.fleet import cgroups, faults
-from bot.demo.fleet import cpu_quota as ration
-from bot.demo.fleet.instance_number import lock_instance, remove_leftovers
-from bot.demo.fleet.plan import INSTANCES
+from netdiag_demo import Fleet
+from netdiag_demo.fleet import cgroups, faults
+from netdiag_demo.fleet import cpu_quota as ration
+from netdiag_demo.fleet.instance_number import lock_instance, remove_leftovers
+from netdiag_demo.fleet.plan import INSTANCES
 from tests.lab.desk import ASKER, Desk, offered
 from tests.lab.pair import begun_anew, finding, found, masters, pair, run, seen, until
 

@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator
 import pytest
 import pytest_asyncio
 
-from bot.demo.fleet import faults
+from netdiag_demo.fleet import faults
 from tests.lab.desk import Desk
 from tests.lab.pair import begun_anew, calm, finding, found, healthy, pair, run, seen, until
 

@@ -9,9 +9,9 @@ import pytest_asyncio
 
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import Status
-from bot.demo import Fleet
-from bot.demo.fleet import faults
-from bot.demo.fleet.faults import FAULTS
+from netdiag_demo import Fleet
+from netdiag_demo.fleet import faults
+from netdiag_demo.fleet.faults import FAULTS
 from tests.lab.doctor import Doctor, doctor, found, proposal
 
 pytestmark = [pytest.mark.asyncio(loop_scope="module"), pytest.mark.usefixtures("healed")]

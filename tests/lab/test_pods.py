@@ -11,9 +11,9 @@ from bot import probes
 from bot.adapters.files.inventory import load_inventory
 from bot.adapters.ssh import HostShell
 from bot.core.report.pods import HostPods, PodsRow
-from bot.demo import Fleet
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.pods import PODS_PROBES, build_pods_table
+from netdiag_demo import Fleet
 from tests.lab.conftest import can_be_had
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")

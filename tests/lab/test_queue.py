@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from bot.demo import Fleet
-from bot.demo.fleet import faults
+from netdiag_demo import Fleet
+from netdiag_demo.fleet import faults
 
 pytestmark = [pytest.mark.asyncio(loop_scope="module"), pytest.mark.usefixtures("healed")]
 

@@ -8,8 +8,8 @@ import pytest_asyncio
 from bot.adapters.files.inventory import load_inventory
 from bot.adapters.ssh import HostShell
 from bot.app.this_machine import SystemClock
-from bot.demo import Fleet
 from bot.engine.diagnosis.observe import Observer
+from netdiag_demo import Fleet
 from tests.lab.books import CATALOG
 from tests.lab.footprint import check_that_playbooks_change_nothing, state
 

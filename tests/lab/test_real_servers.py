@@ -11,8 +11,8 @@ import pytest
 import pytest_asyncio
 
 from bot.core.change.approval import ChangeState, Effect
-from bot.demo import Fleet, fleet_unavailable_reason
-from bot.demo.fleet.disk import find_python
+from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo.fleet.disk import find_python
 from tests.lab.desk import PEOPLE, Desk, desk, offered
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")

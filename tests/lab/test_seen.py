@@ -14,10 +14,10 @@ from bot.adapters.files.policy import FilePolicy
 from bot.adapters.ssh import HostShell
 from bot.core.hosts.host import Inventory
 from bot.core.report.report import HostReport, Severity, Status
-from bot.demo import Fleet
-from bot.demo.fleet.replay import format_notice, write_recorded_inventory
 from bot.engine.diagnosis.observe import Observer, diagnose_host
 from bot.engine.diagnosis.run import select_playbooks
+from netdiag_demo import Fleet
+from netdiag_demo.fleet.replay import format_notice, write_recorded_inventory
 from tests.lab.books import CATALOG, shipped
 from tests.lab.conftest import can_be_had
 
@@ -123,7 +123,7 @@ async def test_without_people_there_is_no_policy(tmp_path: Path) -> None:
 
 async def test_the_recordings_shipped_tell_nothing_of_the_machine_they_were_made_on() -> None:
     texts = {
-        name: output_of(f"{ROOT}/bot/demo/fleet/recordings/{name}.yaml")
+        name: output_of(f"{ROOT}/netdiag_demo/fleet/recordings/{name}.yaml")
         for name in ("node-1", "node-2", "node-3", "node-4")
     }
     own = {os.uname().release, "/root", "/home", "boot_id=" + output_of("/proc/sys/kernel/random/boot_id")}

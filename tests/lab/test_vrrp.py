@@ -7,8 +7,8 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 import pytest
 import pytest_asyncio
 
-from bot.demo import Fleet
-from bot.demo.fleet import faults
+from netdiag_demo import Fleet
+from netdiag_demo.fleet import faults
 
 pytestmark = [pytest.mark.asyncio(loop_scope="module"), pytest.mark.usefixtures("healed")]
 

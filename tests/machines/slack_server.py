@@ -9,7 +9,7 @@ import json
 import os
 from pathlib import Path
 
-from bot.demo.slack import LocalSlack
+from netdiag_demo.slack import LocalSlack
 
 
 async def main() -> None:

@@ -14,8 +14,8 @@ import pytest_asyncio
 
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import Finding
-from bot.demo import Fleet
-from bot.demo.fleet import faults
+from netdiag_demo import Fleet
+from netdiag_demo.fleet import faults
 from tests.lab.conftest import lab
 from tests.lab.director import calls, servers
 from tests.lab.doctor import Doctor, doctor, found, proposal

@@ -9,7 +9,7 @@ from bot.core.change.approval import ChangeState
 from bot.core.change.wish import ChangeWish
 from bot.core.errors import NetdiagError
 from bot.core.people import Standing
-from bot.demo import Fleet
+from netdiag_demo import Fleet
 from tests.lab.conftest import lab
 from tests.lab.doctor import ALICE, BOB, CAROL, Doctor, doctor
 from tests.machines.controller import Netdiag

@@ -30,7 +30,7 @@ from tests.fakes.clock import FakeClock
 from tests.playbooks.shipped import FOLDER, PROBES, SPECS, load_shipped
 
 COMPARING = [spec.name for spec in SPECS.values() if any(finding.across for finding in spec.findings)]
-FLEET = FOLDER.parent / "bot" / "demo" / "fleet" / "recordings"
+FLEET = FOLDER.parent / "netdiag_demo" / "fleet" / "recordings"
 NONCE = "n" * 24
 CROWD = 200
 

@@ -14,7 +14,9 @@ from bot.probes import catalog
 from tests.fakes.missing import list_what_there_is, without_each_file
 
 ROOT = Path(__file__).parents[2]
-RECORDINGS = sorted([*ROOT.glob("playbooks/cases/*/recordings/*.yaml"), *ROOT.glob("bot/demo/fleet/recordings/*.yaml")])
+RECORDINGS = sorted(
+    [*ROOT.glob("playbooks/cases/*/recordings/*.yaml"), *ROOT.glob("netdiag_demo/fleet/recordings/*.yaml")]
+)
 PROBES = catalog()
 
 

@@ -105,11 +105,11 @@ async def _run_slack_and_hosts(
     """Run the local Slack and the hosts. Yields the settings of the bot, and the content of demo.json."""
     terminal.print_note("Starting a local Slack.")
     from bot.app import terminal_actor  # noqa: PLC0415 - the demo's parts load only for the demo
-    from bot.demo import Fleet, fleet_unavailable_reason  # noqa: PLC0415
-    from bot.demo.fleet import control, inventory_files  # noqa: PLC0415
-    from bot.demo.fleet.extra_hosts import FULL_DEMO_PARTS  # noqa: PLC0415
-    from bot.demo.fleet.replay import PREFIX, write_recorded_inventory  # noqa: PLC0415
-    from bot.demo.slack import PEOPLE, LocalSlack, default_channels  # noqa: PLC0415
+    from netdiag_demo import Fleet, fleet_unavailable_reason  # noqa: PLC0415
+    from netdiag_demo.fleet import control, inventory_files  # noqa: PLC0415
+    from netdiag_demo.fleet.extra_hosts import FULL_DEMO_PARTS  # noqa: PLC0415
+    from netdiag_demo.fleet.replay import PREFIX, write_recorded_inventory  # noqa: PLC0415
+    from netdiag_demo.slack import PEOPLE, LocalSlack, default_channels  # noqa: PLC0415
 
     reason = fleet_unavailable_reason()
     sick = f"{PREFIX}node-3" if reason else "node-3"
@@ -189,7 +189,7 @@ async def _run_demo(chosen: Any, story: dict[str, Any], directory: Path, *, open
 
 async def _report_clients(fleet: int, host: str) -> None:
     """Print what nginx's clients count, independently of netdiag, whenever their failures start or stop."""
-    from bot.demo.fleet.client_counts import watch_failures  # noqa: PLC0415
+    from netdiag_demo.fleet.client_counts import watch_failures  # noqa: PLC0415
 
     async for served, failed in watch_failures(fleet, host, _CLIENT_SECONDS):
         line = f"Clients of nginx on {host}, last {_CLIENT_SECONDS} s: {served:,} requests served, {failed:,} failed"
@@ -214,7 +214,7 @@ def _demo_command(path: str) -> str:
 
 def _ready_message(story: dict[str, Any]) -> RenderableType:
     """What to do next. Commands stand outside of the panel, each whole on its line, so that they can be copied."""
-    from bot.demo.fleet.replay import format_notice  # noqa: PLC0415
+    from netdiag_demo.fleet.replay import format_notice  # noqa: PLC0415
 
     sick, command = story["sick"], _demo_command(story["command"])
     sweep = datetime.fromisoformat(story["first_sweep"]).astimezone()

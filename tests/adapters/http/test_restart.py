@@ -11,7 +11,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from bot.demo.slack import LocalSlack, StoredMessage
+from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.fakes.alerts import body, raw
 
 TOKEN = "s3cret-of-alertmanager"

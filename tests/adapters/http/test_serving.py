@@ -15,9 +15,9 @@ from bot.adapters.slack import SlackFront
 from bot.app import App, open_app
 from bot.app.serve import run_bot
 from bot.cli.logs import configure_logging
-from bot.demo.slack import LocalSlack, StoredMessage
 from bot.engine.change.service import ChangeService
 from bot.settings import Settings, load_settings
+from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.fakes.alerts import body, raw
 
 TOKEN = "s3cret-of-alertmanager"

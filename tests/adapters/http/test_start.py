@@ -15,9 +15,9 @@ from bot.adapters.store import connect
 from bot.app import App, open_app, terminal_actor
 from bot.app.serve import run_bot
 from bot.core.report.request import RunRequest
-from bot.demo.slack import LocalSlack
 from bot.engine.comeback import Pauses
 from bot.settings import Settings, load_settings
+from netdiag_demo.slack import LocalSlack
 from tests.adapters.store.databases import cluster, missing, silence
 from tests.fakes.alerts import body, raw
 from tests.fakes.notifications import said

@@ -17,8 +17,8 @@ from bot.core.change.approval import ChangeState, Effect
 from bot.core.people import Actor, Standing
 from bot.core.report.report import HostReport, Report
 from bot.core.report.request import RunProgress, RunRequest
-from bot.demo.slack import LocalSlack, Person, StoredMessage
-from bot.demo.slack.seed import PEOPLE
+from netdiag_demo.slack import LocalSlack, Person, StoredMessage
+from netdiag_demo.slack.seed import PEOPLE
 from tests.adapters.slack.fake_slack import DONE, FakeDesk, sick
 from tests.adapters.slack.test_live import MANIFEST, Bot, make, quick_queue
 from tests.fakes.clock import FakeClock

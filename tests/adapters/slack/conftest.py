@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator
 
 import pytest
 
-from bot.demo.slack import LocalSlack
+from netdiag_demo.slack import LocalSlack
 from tests.adapters.slack.test_live import MANIFEST, Bot, make
 from tests.fakes.clock import FakeClock
 from tests.fakes.journal import MemoryJournal

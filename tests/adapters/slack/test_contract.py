@@ -22,9 +22,9 @@ from bot.adapters.slack.views.forms import run as form
 from bot.blockkit import find_violations
 from bot.core.report.report import Severity
 from bot.core.timestamps import format_timestamp
-from bot.demo.slack import LocalSlack
-from bot.demo.slack.organisation import Organisation
 from bot.engine.ports.desks import SweepList
+from netdiag_demo.slack import LocalSlack
+from netdiag_demo.slack.organisation import Organisation
 from tests.adapters.slack.test_live import MANIFEST, asked, make
 from tests.fakes.approval import change, proposed
 from tests.fakes.clock import START, FakeClock
@@ -160,7 +160,7 @@ async def exercise(slack: LocalSlack) -> None:
 
 @needs_contract
 async def test_every_argument_of_every_call_is_in_the_reference() -> None:
-    from bot.demo.slack import UserGroup
+    from netdiag_demo.slack import UserGroup
 
     groups = (UserGroup("S0GROUP", "oncall", "On call", ("U0BOB",)),)
     async with await LocalSlack.start(rates=False, app_manifest=MANIFEST, usergroups=groups) as slack:

@@ -10,7 +10,7 @@ from bot.adapters.slack.errors import SlackBusy
 from bot.adapters.slack.outbound.call_queue import ALLOWANCES, MESSAGE, CallQueue, Urgency
 from bot.adapters.slack.outbound.throttle import EditThrottle
 from bot.core.report.request import RunProgress
-from bot.demo.slack import LocalSlack
+from netdiag_demo.slack import LocalSlack
 from tests.adapters.slack.burst import burst
 from tests.adapters.slack.test_flow import Ticks
 from tests.adapters.slack.test_live import MANIFEST, make, read

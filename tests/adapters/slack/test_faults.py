@@ -20,8 +20,8 @@ from bot.core.errors import ConfigError
 from bot.core.people import Actor, Standing
 from bot.core.report.report import Status
 from bot.core.sweep.next_run import LEASE
-from bot.demo.slack import DeliveryTiming, LocalSlack, StoredMessage, UserGroup
 from bot.engine.ports.store import Amend, JournalDown, Place, Values
+from netdiag_demo.slack import DeliveryTiming, LocalSlack, StoredMessage, UserGroup
 from tests.adapters.slack.fake_slack import FakeDesk, finding, host
 from tests.adapters.slack.test_live import CATALOG, MANIFEST, OPEN, Bot, actions, asked, denied, make, quick_queue, read
 from tests.adapters.ssh.servers import closed_port

@@ -4,7 +4,7 @@ import pytest
 
 from bot.core.change.approval import ChangeState
 from bot.core.people import Actor, Standing
-from bot.demo.slack import StoredMessage
+from netdiag_demo.slack import StoredMessage
 from tests.adapters.slack.test_digest import said
 from tests.adapters.slack.test_live import Bot, actions, asked, make
 

@@ -36,9 +36,9 @@ from bot.core.errors import RequestError, Unavailable
 from bot.core.hosts.host import Host, Inventory
 from bot.core.people import Actor, Standing
 from bot.core.report.report import Status
-from bot.demo.slack import LocalSlack, StoredMessage
 from bot.engine.change.propose import proposal_of_record
 from bot.engine.comeback import Pauses
+from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.adapters.slack.fake_slack import DONE, FakeDesk, finding, host, report, sick
 from tests.adapters.ssh.servers import closed_port
 from tests.fakes.approval import ground, plan

@@ -12,10 +12,10 @@ from bot.blockkit import find_violations
 from bot.core.change.approval import ask_again
 from bot.core.change.change import Change
 from bot.core.change.notices import NoticeRules, OnCallKind, OnCallSource
-from bot.demo.slack import LocalSlack, StoredMessage
-from bot.demo.slack.manifest import load_manifest
-from bot.demo.slack.model import UserGroup
 from bot.engine.change.notices import NoticeService
+from netdiag_demo.slack import LocalSlack, StoredMessage
+from netdiag_demo.slack.manifest import load_manifest
+from netdiag_demo.slack.model import UserGroup
 from tests.adapters.slack.fake_slack import FakeDesk
 from tests.adapters.slack.test_live import CATALOG, MANIFEST, Bot, actions, asked, denied, quick_queue
 from tests.engine.change.test_notices import Files

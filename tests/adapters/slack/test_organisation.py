@@ -11,9 +11,9 @@ from bot.adapters.slack.outbound.users import find_user_problem
 from bot.adapters.slack.preflight import check_workspace
 from bot.adapters.slack.session import BotIdentity
 from bot.core.change.approval import ChangeState
-from bot.demo.slack import LocalSlack, Person
-from bot.demo.slack.organisation import Organisation
-from bot.demo.slack.seed import PEOPLE
+from netdiag_demo.slack import LocalSlack, Person
+from netdiag_demo.slack.organisation import Organisation
+from netdiag_demo.slack.seed import PEOPLE
 from tests.adapters.slack.test_halt import ask
 from tests.adapters.slack.test_live import MANIFEST, Bot, asked, denied, make, read
 from tests.fakes.clock import FakeClock

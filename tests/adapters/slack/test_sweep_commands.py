@@ -14,9 +14,9 @@ from bot.adapters.slack import SlackFront, SlackTuning, create_slack_clients
 from bot.core.change.approval import ChangeState
 from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import Sweep
-from bot.demo.slack import LocalSlack, StoredMessage
 from bot.engine.faults.silences import SilenceService
 from bot.engine.ports.store import JournalDown
+from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.adapters.slack.test_digest import said
 from tests.adapters.slack.test_live import CATALOG, MANIFEST, actions, quick_queue
 from tests.fakes import fleet as fakes

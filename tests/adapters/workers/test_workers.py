@@ -26,12 +26,12 @@ from bot.core.hosts.host import FailureCause, Host, HostFailure, Inventory
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.report import Status
 from bot.core.visit.snapshot import VisitResult
-from bot.demo.fleet.replay import RECORDINGS
 from bot.engine.diagnosis import batch
 from bot.engine.diagnosis.batch import BatchReader
 from bot.engine.sweep.claimed_run import claim_manual_run
 from bot.engine.sweep.no_chat import NoSweepMessages
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
+from netdiag_demo.fleet.replay import RECORDINGS
 from tests.adapters.store import databases
 from tests.fakes.doctor import PROBES, playbook
 from tests.fakes.fleet import SWEEP, Fleet, full

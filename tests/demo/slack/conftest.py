@@ -12,8 +12,8 @@ from slack_bolt.adapter.socket_mode.async_handler import AsyncSocketModeHandler
 from slack_bolt.async_app import AsyncApp
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.demo.slack import LocalSlack, Manifest
-from bot.demo.slack.manifest import Shortcut
+from netdiag_demo.slack import LocalSlack, Manifest
+from netdiag_demo.slack.manifest import Shortcut
 
 Listeners = Callable[[AsyncApp], None]
 Answer = Callable[[dict[str, Any]], dict[str, Any] | None]

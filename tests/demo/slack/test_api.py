@@ -10,7 +10,7 @@ import pytest
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.demo.slack import LocalSlack, Manifest
+from netdiag_demo.slack import LocalSlack, Manifest
 
 LONG = "x" * 3001
 

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from slack_bolt.async_app import AsyncApp
 
-from bot.demo.slack import DeliveryTiming
+from netdiag_demo.slack import DeliveryTiming
 
 PLAIN = {"type": "plain_text", "text": "Host"}
 FORM = {

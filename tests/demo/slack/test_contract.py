@@ -9,7 +9,7 @@ import aiohttp
 import jsonschema
 import pytest
 
-from bot.demo.slack.api import METHODS
+from netdiag_demo.slack.api import METHODS
 
 CONTRACT = Path(__file__).parents[4] / "shared" / "contract" / "slack"
 REFERENCE = CONTRACT / "api-ref"

@@ -7,9 +7,9 @@ import pytest
 from slack_bolt.async_app import AsyncApp
 from slack_sdk.errors import SlackApiError
 
-from bot.demo.slack import DeliveryTiming
-from bot.demo.slack.admin import IMMEDIATE_FAULTS
-from bot.demo.slack.fault_injection import KINDS
+from netdiag_demo.slack import DeliveryTiming
+from netdiag_demo.slack.admin import IMMEDIATE_FAULTS
+from netdiag_demo.slack.fault_injection import KINDS
 
 VIEW = {"type": "modal", "title": {"type": "plain_text", "text": "T"}, "blocks": []}
 

@@ -7,11 +7,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.blockkit import find_violations
-from bot.demo.slack import PEOPLE, StoredMessage, blocks, default_channels, model
-from bot.demo.slack.compose import compose_message, escape_text
-from bot.demo.slack.json_shapes import AppIdentity
-from bot.demo.slack.seed import create_workspace
-from bot.demo.slack.tickets import TICKETS_MAX, ResponseUrl, TicketStore
+from netdiag_demo.slack import PEOPLE, StoredMessage, blocks, default_channels, model
+from netdiag_demo.slack.compose import compose_message, escape_text
+from netdiag_demo.slack.json_shapes import AppIdentity
+from netdiag_demo.slack.seed import create_workspace
+from netdiag_demo.slack.tickets import TICKETS_MAX, ResponseUrl, TicketStore
 
 WORLD = create_workspace(
     PEOPLE, default_channels(PEOPLE), (), AppIdentity("A0", "B0", "U0NETDIAG", "netdiag", "http://127.0.0.1:1")

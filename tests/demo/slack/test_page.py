@@ -12,9 +12,9 @@ from playwright.async_api import Browser, Page, expect
 from slack_bolt.async_app import AsyncApp
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.demo.slack import LocalSlack
-from bot.demo.slack.model import Workspace
-from bot.demo.slack.state import PageUpdate
+from netdiag_demo.slack import LocalSlack
+from netdiag_demo.slack.model import Workspace
+from netdiag_demo.slack.state import PageUpdate
 from tests.conftest import fresh_page
 from tests.demo.slack.conftest import calling, connected, workspace
 
@@ -243,7 +243,7 @@ async def test_a_button_asks_for_confirmation_and_then_the_message_changes(slack
 
 
 async def test_a_button_is_busy_until_it_is_acknowledged_and_says_when_it_is_not(slack, page) -> None:
-    from bot.demo.slack import DeliveryTiming
+    from netdiag_demo.slack import DeliveryTiming
 
     slack.desk.link.pace = DeliveryTiming(ack=0.5)
     slack.faults.arm("drop", "interactive")

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 import aiohttp
 import pytest
 
-from bot.demo.slack.page import CSP
+from netdiag_demo.slack.page import CSP
 
 
 @pytest.fixture

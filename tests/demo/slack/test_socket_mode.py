@@ -8,7 +8,7 @@ import pytest
 from slack_bolt.async_app import AsyncApp
 from slack_sdk.errors import SlackApiError
 
-from bot.demo.slack import DeliveryTiming
+from netdiag_demo.slack import DeliveryTiming
 
 
 def acked(_envelope: dict[str, Any]) -> dict[str, Any]:

@@ -12,8 +12,8 @@ from playwright.async_api import Browser, Locator, Page, expect
 from bot.adapters.chart import ChartPainter
 from bot.core.report.report import Severity, Status
 from bot.core.report.request import RunProgress
-from bot.demo.slack import LocalSlack
 from bot.engine.ports.chat import Picture
+from netdiag_demo.slack import LocalSlack
 from tests.adapters.slack.fake_slack import FakeSilences, FakeSweeps, finding, host, report, sick
 from tests.adapters.slack.test_live import MANIFEST, Bot, make
 from tests.conftest import fresh_page

@@ -18,7 +18,6 @@ from bot.core.visit import recording as recordings
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.core.visit.snapshot import ProbeOutcome, Snapshot
-from bot.demo.fleet.replay import write_recorded_inventory
 from bot.engine.diagnosis.pods import (
     NAMESPACE_CHANGED,
     NAMESPACE_CLOSED,
@@ -28,6 +27,7 @@ from bot.engine.diagnosis.pods import (
     build_pods_table,
 )
 from bot.probes import catalog
+from netdiag_demo.fleet.replay import write_recorded_inventory
 from tests.fakes.clock import START
 from tests.fakes.hostile_text import NAUGHTY, markup_left
 
@@ -38,7 +38,7 @@ NONCE = "0123456789abcdefghij"
 
 
 def recorded(name: str) -> HostPods:
-    kept = recordings.load_recording((ROOT / "bot/demo/fleet/recordings" / f"{name}.yaml").read_text(), name)
+    kept = recordings.load_recording((ROOT / "netdiag_demo/fleet/recordings" / f"{name}.yaml").read_text(), name)
     probes = with_dependencies(PODS_PROBES, CATALOG)
     printed = recordings.replay_recording(kept, compose_program(probes, nonce=NONCE))
     outcomes = parse_output(printed, probes, nonce=NONCE, root=True)

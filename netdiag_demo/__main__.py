@@ -1,0 +1,173 @@
+"""Controls a fleet of demo hosts from the command line.
+
+python -m netdiag_demo up DIR [--hosts N] [--parts ipvs,vrrp] [--detach]
+python -m netdiag_demo break FAULT · heal [FAULT] · exec HOST -- WORD... · list · down
+"""
+
+import argparse
+import asyncio
+import os
+import signal
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import Any, Final
+
+from netdiag_demo.fleet import control
+from netdiag_demo.fleet.extra_hosts import PARTS
+from netdiag_demo.fleet.faults import FAULTS
+from netdiag_demo.fleet.fleet import Fleet
+from netdiag_demo.fleet.machine import FleetError
+
+Arguments = argparse.Namespace
+START_TIMEOUT: Final = 120.0  # seconds
+
+
+async def run_fleet(directory: Path, hosts: int, parts: list[str]) -> None:
+    """Run a fleet until SIGINT or SIGTERM."""
+    over = asyncio.Event()
+    for number in (signal.SIGINT, signal.SIGTERM):
+        asyncio.get_running_loop().add_signal_handler(number, over.set)
+    async with Fleet.up(directory, hosts=hosts, parts=parts) as fleet, control.serve_requests(fleet):
+        for name, node in fleet.hosts.items():
+            print(f"{name:10} {node.address:15} {node.role.labels['role']}")
+        for word in fleet.weak:
+            print(f"limited on this machine: {word}")
+        options = f"-i {fleet.inventory_dir}/id_ed25519 -o UserKnownHostsFile={fleet.inventory_dir}/known_hosts"
+        print(f"ssh {options} netdiag@{next(iter(fleet.hosts.values())).address}")
+        print("Press Ctrl-C to stop the fleet.", flush=True)
+        await over.wait()
+
+
+def start_fleet(given: Arguments) -> None:
+    """Start a fleet and write its inventory to a directory. Does nothing if one is already running there."""
+    there = [each for each in control.list_running_fleets() if each.directory == given.directory.resolve()]
+    if there:
+        print(f"a fleet is already running in {given.directory} (process {there[0].owner})")
+    elif given.detach:
+        start_detached(given.directory)
+    else:
+        asyncio.run(run_fleet(given.directory, given.hosts, [part for part in given.parts.split(",") if part]))
+
+
+def start_detached(directory: Path) -> None:
+    """Run the fleet in a background process that writes its output to fleet.log in the directory."""
+    directory.mkdir(parents=True, exist_ok=True)
+    log = directory / "fleet.log"
+    argv = [sys.executable, "-m", "netdiag_demo", *(word for word in sys.argv[1:] if word != "--detach")]
+    with log.open("w") as text:
+        keeper = subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=text, stderr=text, start_new_session=True)
+    deadline = time.monotonic() + START_TIMEOUT
+    while keeper.poll() is None and time.monotonic() < deadline:
+        if any(each.owner == keeper.pid for each in control.list_running_fleets()):
+            print(log.read_text(), end="")
+            return
+        time.sleep(0.1)
+    if keeper.poll() is None:
+        keeper.terminate()
+    raise FleetError(log.read_text().strip() or f"the fleet did not start within {START_TIMEOUT:.0f} s")
+
+
+def send_request(given: Arguments, **what: Any) -> dict[str, Any]:
+    """Send a request to the selected fleet."""
+    return asyncio.run(control.send_request(control.select_fleet(given.directory), **what))
+
+
+def break_fleet(given: Arguments) -> None:
+    """Cause a fault. `list` shows all faults."""
+    send_request(given, do="break", fault=given.fault)
+    print(f"{FAULTS[given.fault].host}: {FAULTS[given.fault].shows}")
+
+
+def heal_fleet(given: Arguments) -> None:
+    """Remove a fault, or all faults."""
+    send_request(given, do="heal", fault=given.fault)
+
+
+def run_on_host(given: Arguments) -> None:
+    """Run a command on a host as root, without SSH."""
+    stdin = "" if sys.stdin.isatty() else sys.stdin.read()
+    done = send_request(given, do="exec", host=given.host, argv=given.words, stdin=stdin, within=given.within)
+    sys.stdout.write(done["out"])  # noqa: TID251 - as the command wrote it
+    sys.stderr.write(done["err"])  # noqa: TID251
+    sys.exit(done["code"])
+
+
+def stop_fleets(given: Arguments) -> None:
+    """Stop the selected fleet, or all fleets."""
+    for each in control.list_running_fleets():
+        if given.directory is None or each.directory == given.directory.resolve():
+            control.stop_fleet(each)
+
+
+def list_fleets(given: Arguments) -> None:
+    """List all faults, the running fleets and their active faults."""
+    for fault in FAULTS.values():
+        kind = "harmless" if fault.harmless else ""
+        print(f"{fault.name:28} {fault.part:7} {fault.host:9} {kind:8}  {fault.shows}")
+    for each in control.list_running_fleets():
+        if given.directory is None or each.directory == given.directory.resolve():
+            state = asyncio.run(control.send_request(each, do="list"))
+            print(f"\nfleet in {each.directory}; active faults: {', '.join(state['broken']) or 'none'}")
+            for name, (address, role) in state["hosts"].items():
+                print(f"  {name:10} {address:15} {role}")
+
+
+def record_fleet(_: Arguments) -> None:
+    """Renew the recordings used on machines that cannot run a fleet."""
+    from netdiag_demo.fleet.recorder import renew_recordings  # noqa: PLC0415 - imports the probes and SSH, which only this command needs
+
+    asyncio.run(renew_recordings())
+
+
+COMMANDS: Final[Mapping[str, Callable[[Arguments], None]]] = {
+    "up": start_fleet,
+    "break": break_fleet,
+    "heal": heal_fleet,
+    "exec": run_on_host,
+    "list": list_fleets,
+    "down": stop_fleets,
+    "record": record_fleet,
+}
+
+
+def parse_arguments() -> Arguments:
+    """Parse the command line."""
+    parser = argparse.ArgumentParser(prog="python -m netdiag_demo", description=__doc__)
+    words = parser.add_subparsers(required=True, dest="word")
+    made = {name: words.add_parser(name, help=word.__doc__) for name, word in COMMANDS.items()}
+    made["up"].add_argument("directory", type=Path, help="directory for the inventory")
+    made["up"].add_argument("--hosts", type=int, default=4, help="number of hosts (default: %(default)s)")
+    made["up"].add_argument(
+        "--parts", default="", help="additional groups of hosts, separated by commas: " + ", ".join(PARTS)
+    )
+    made["up"].add_argument(
+        "--detach", action="store_true", help="run the fleet in the background and return once it is running"
+    )
+    made["break"].add_argument("fault", choices=list(FAULTS), metavar="FAULT", help="`list` shows all faults")
+    made["heal"].add_argument("fault", choices=list(FAULTS), metavar="FAULT", nargs="?", help="default: all faults")
+    made["exec"].add_argument("--within", type=float, default=60.0, metavar="SECONDS", help="time limit (default: 60)")
+    made["exec"].add_argument("host", help="name of the host")
+    made["exec"].add_argument("words", nargs="+", metavar="WORD", help="the command, after --")
+    for name in ("break", "heal", "exec", "list", "down"):
+        made[name].add_argument(
+            "--in", dest="directory", type=Path, metavar="DIR", help="directory of the fleet, if several are running"
+        )
+    return parser.parse_args()
+
+
+def main() -> None:
+    """Run the command that the arguments select."""
+    if os.environ.get("PYTHONPATH") is None:  # a detached fleet imports the same code
+        os.environ["PYTHONPATH"] = str(Path(__file__).parents[1])
+    given = parse_arguments()
+    try:
+        COMMANDS[given.word](given)
+    except (FleetError, ValueError) as error:
+        sys.exit(f"netdiag demo: {error}")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,125 @@
+"""Controls a fleet that another process owns, over a Unix socket of the owner.
+
+The registry of instances lists the running fleets. The owner answers each request, one line of JSON, with another.
+"""
+
+import asyncio
+import contextlib
+import json
+import os
+import signal
+import time
+from collections.abc import AsyncIterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, Final
+
+from netdiag_demo.fleet import faults
+from netdiag_demo.fleet.fleet import Fleet
+from netdiag_demo.fleet.instance_number import REGISTRY, list_instances, read_note
+from netdiag_demo.fleet.machine import FleetError, start_time
+
+SOCKET: Final = "owner.sock"
+ANSWER_TIMEOUT: Final = 240.0  # seconds
+LINE_MAX: Final = 16 << 20
+
+
+@dataclass(frozen=True, slots=True)
+class RunningFleet:
+    """A running fleet: its instance number, its directory and the PID of its owner."""
+
+    instance: int
+    directory: Path
+    owner: int
+
+
+def list_running_fleets() -> list[RunningFleet]:
+    """Return every fleet on this machine whose owner is alive."""
+    found = []
+    for instance in list_instances():
+        note = read_note(instance)
+        if note and start_time(note["owner"]) is not None and (REGISTRY / str(instance) / SOCKET).exists():
+            found.append(RunningFleet(instance, Path(note["directory"]), note["owner"]))
+    return found
+
+
+def select_fleet(directory: Path | None) -> RunningFleet:
+    """Return the fleet in a directory, or the only running fleet. Raises FleetError if there is none or several."""
+    found = [up for up in list_running_fleets() if directory is None or up.directory == directory.resolve()]
+    if len(found) == 1:
+        return found[0]
+    if found:
+        places = ", ".join(str(up.directory) for up in found)
+        raise FleetError(f"several fleets are running; select one with --in DIR: {places}")
+    raise FleetError("no fleet is running" + (f" in {directory}" if directory else ""))
+
+
+@contextlib.asynccontextmanager
+async def serve_requests(fleet: Fleet) -> AsyncIterator[None]:
+    """Answer requests for a fleet while the `with` block runs."""
+
+    async def meet(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        with contextlib.suppress(ConnectionError):
+            answer = await _handle_request(fleet, json.loads(await reader.readline()))
+            writer.write(json.dumps(answer).encode() + b"\n")
+            await writer.drain()
+        writer.close()
+
+    path = REGISTRY / str(fleet.instance) / SOCKET
+    server = await asyncio.start_unix_server(meet, str(path), limit=LINE_MAX)
+    try:
+        yield
+    finally:
+        server.close()
+        path.unlink(missing_ok=True)
+
+
+async def _handle_request(fleet: Fleet, asked: dict[str, Any]) -> dict[str, Any]:
+    try:
+        match asked:
+            case {"do": "break", "fault": name}:
+                await faults.cause_fault(fleet, name)
+            case {"do": "heal", "fault": None}:
+                await faults.heal_all_faults(fleet)
+            case {"do": "heal", "fault": name}:
+                await faults.heal_fault(fleet, name)
+            case {"do": "exec", "host": host, "argv": argv, "stdin": stdin, "within": within}:
+                done = await fleet.exec(host, argv, stdin=stdin, within=within)
+                return {"code": done.returncode, "out": done.stdout, "err": done.stderr}
+    except KeyError as error:
+        return {"error": f"unknown fault or host: {error.args[0]}"}
+    except (FleetError, TimeoutError) as error:
+        return {"error": str(error) or "the request timed out"}
+    return {
+        "hosts": {name: [node.address, node.role.labels["role"]] for name, node in fleet.hosts.items()},
+        "broken": sorted(fleet.broken),
+    }
+
+
+async def send_request(up: RunningFleet, **what: Any) -> dict[str, Any]:
+    """Send a request to a fleet's owner. Raises FleetError with the owner's error message."""
+    try:
+        async with asyncio.timeout(ANSWER_TIMEOUT):
+            reader, writer = await asyncio.open_unix_connection(REGISTRY / str(up.instance) / SOCKET, limit=LINE_MAX)
+            writer.write(json.dumps(what).encode() + b"\n")
+            line = await reader.readline()
+            writer.close()
+    except (OSError, TimeoutError) as error:
+        raise FleetError(f"the owner of the fleet in {up.directory} does not answer: {error}") from error
+    if not line:
+        raise FleetError(f"the fleet in {up.directory} stopped before it answered")
+    answer: dict[str, Any] = json.loads(line)
+    if "error" in answer:
+        raise FleetError(answer["error"])
+    return answer
+
+
+def stop_fleet(up: RunningFleet, seconds: float = 60.0) -> None:
+    """Stop a fleet and wait until it is gone. Raises FleetError on timeout."""
+    with contextlib.suppress(ProcessLookupError):
+        os.kill(up.owner, signal.SIGTERM)
+    deadline = time.monotonic() + seconds
+    while read_note(up.instance).get("owner") == up.owner:
+        if time.monotonic() > deadline:
+            raise FleetError(f"the fleet in {up.directory} did not stop in time; its owner is process {up.owner}")
+        time.sleep(0.1)

@@ -1,0 +1,148 @@
+"""Creates a control group with a CPU quota for some processes of a host.
+
+With cgroup v1, the group is in the machine's `cpu` hierarchy, which is then mounted on the host. With cgroup v2, it is
+below the host's own group. It is created when a fault needs it, and the fault moves processes into it.
+"""
+
+import contextlib
+import os
+from pathlib import Path
+from typing import Final
+
+from netdiag_demo.fleet import cgroups
+from netdiag_demo.fleet.machine import FleetError, run_command
+
+QUOTA: Final = 5_000
+PERIOD: Final = 1_000_000
+"""All processes of the group together may run QUOTA microseconds in each PERIOD. keepalived needs a tenth of it."""
+REALTIME: Final = 50_000
+"""Microseconds per second for real-time processes of the group, if the kernel limits these by group."""
+
+TRIES: Final = 100
+"""Maximum number of passes for moving the processes of a group. Each pass moves those started since the last one."""
+
+QUOTA_GROUP: Final = "rationed"
+REST_GROUP: Final = "rest"
+
+
+def find_cpu_hierarchy() -> tuple[str, Path] | None:
+    """Return the name and mount point of the cgroup v1 hierarchy with the `cpu` controller, or None."""
+    names = [line.split(":")[1] for line in Path("/proc/self/cgroup").read_text().splitlines()]
+    name = next((name for name in names if "cpu" in name.split(",")), None)
+    for line in Path("/proc/self/mountinfo").read_text().splitlines():
+        before, _, after = line.partition(" - ")
+        kind, _, options = after.split(maxsplit=2)
+        if name and kind == "cgroup" and "cpu" in options.split(","):
+            return name, Path(before.split()[4])
+    return None
+
+
+def quota_unavailable_reason() -> str | None:
+    """Return why this machine cannot set a CPU quota, or None if it can."""
+    found = find_cpu_hierarchy()
+    try:
+        if found is not None:
+            trial = found[1] / f"netdiag-trial-{os.getpid()}"
+            trial.mkdir()
+            try:
+                (trial / "cpu.cfs_quota_us").write_text(str(QUOTA))
+            finally:
+                trial.rmdir()
+            return None
+        tree = cgroups.find_hierarchy()
+        if tree is None or "cpu" not in (tree / "cgroup.controllers").read_text().split():
+            return "no control group hierarchy on this machine has the cpu controller"
+        (tree / "cgroup.subtree_control").write_text("+cpu")
+    except OSError as error:
+        return f"cannot create a control group with a CPU quota: {error}"
+    return None
+
+
+def create_quota_group(instance: int, host: str, pid: int, home: Path | None) -> None:
+    """Create the group for a host with PID 1 `pid` and control group `home`. Write its path to /run/ration there.
+
+    Safe to call twice. Raises FleetError if the group cannot be created.
+    """
+    found = find_cpu_hierarchy()
+    try:
+        if found is not None:
+            name, root = found
+            group = root / _group_name(instance, host)
+            group.mkdir(exist_ok=True)
+            (group / "cpu.cfs_period_us").write_text(str(PERIOD))
+            (group / "cpu.cfs_quota_us").write_text(str(QUOTA))
+            if (group / "cpu.rt_runtime_us").exists():
+                (group / "cpu.rt_runtime_us").write_text(str(REALTIME))
+            inside = f"/sys/fs/cgroup/{name}"
+            shown = f"mountpoint -q {inside} || {{ mkdir -p {inside} && mount -t cgroup -o {name} cgroup {inside}; }}"
+            where = f"{inside}/{group.name}"
+        elif home is not None:
+            tree = cgroups.find_hierarchy()
+            assert tree is not None
+            for above in (tree, home.parent):
+                (above / "cgroup.subtree_control").write_text("+cpu")
+            (home / REST_GROUP).mkdir(exist_ok=True)
+            move_processes(
+                home, home / REST_GROUP
+            )  # a group that enables a controller for its children must have no processes itself
+            (home / "cgroup.subtree_control").write_text("+cpu")
+            (home / QUOTA_GROUP).mkdir(exist_ok=True)
+            (home / QUOTA_GROUP / "cpu.max").write_text(f"{QUOTA} {PERIOD}")
+            shown, where = ":", f"/sys/fs/cgroup/{QUOTA_GROUP}"
+        else:
+            raise FleetError("cannot set a CPU quota: control groups are not writable on this machine")
+    except OSError as error:
+        raise FleetError(f"cannot create a control group with a CPU quota: {error}") from error
+    script = f'set -e; {shown}; [ -d "$1" ] || {{ echo "$1 is not to be seen" >&2; exit 1; }}; echo "$1" >/run/ration'
+    run_command(["nsenter", "-t", str(pid), "-m", "-C", "sh", "-c", script, "ration", where])
+
+
+def remove_quota_group(instance: int, host: str, home: Path | None) -> None:
+    """Remove the group. Its processes continue without a quota. Safe to call if there is no group.
+
+    Raises FleetError if it cannot be removed.
+    """
+    found, gone = find_cpu_hierarchy(), True
+    if found is not None:
+        gone = _empty_and_remove(found[1] / _group_name(instance, host), found[1])
+    elif home is not None and (home / QUOTA_GROUP).is_dir():
+        gone = _empty_and_remove(home / QUOTA_GROUP, home / REST_GROUP)
+        (home / "cgroup.subtree_control").write_text("-cpu")
+        gone = _empty_and_remove(home / REST_GROUP, home) and gone
+    if not gone:
+        raise FleetError(f"cannot remove the control group with a CPU quota of {host}")
+
+
+def remove_quota_leftovers(instance: int) -> None:
+    """Remove the v1 groups of a killed fleet. Its v2 groups are removed together with the fleet's own group."""
+    found = find_cpu_hierarchy()
+    if found is not None:
+        for group in found[1].glob(_group_name(instance, "*")):
+            _empty_and_remove(group, found[1])
+
+
+def move_processes(group: Path, to: Path) -> None:
+    """Move every process of a group to another one, including those started meanwhile."""
+    for _ in range(TRIES):
+        pids = (group / "cgroup.procs").read_text().split()
+        if not pids:
+            return
+        for pid in pids:
+            with contextlib.suppress(ProcessLookupError):
+                (to / "cgroup.procs").write_text(pid)
+
+
+def _group_name(instance: int, host: str) -> str:
+    return f"netdiag-demo-{instance}-{host}"
+
+
+def _empty_and_remove(group: Path, to: Path) -> bool:
+    """Move the processes of a group to `to` and remove it. Returns whether it is gone."""
+    if not group.is_dir():
+        return True
+    if (
+        group / "cpu.cfs_quota_us"
+    ).exists():  # v1: without a quota, no process has to wait for CPU time before it can be moved
+        (group / "cpu.cfs_quota_us").write_text("-1")
+    move_processes(group, to)
+    return cgroups.remove_group(group)

@@ -1,0 +1,161 @@
+"""Creates the disk contents of a host.
+
+The disk is the upper layer of an overlay on the machine's `/`, so it contains only what differs. It is kept when the
+host reboots, and removed with the fleet.
+"""
+
+import functools
+import os
+import secrets
+import subprocess
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Final
+
+from netdiag_demo.fleet import network
+from netdiag_demo.fleet.machine import CLEAN_ENVIRONMENT, MODULES, find_tool, run_command
+from netdiag_demo.fleet.plan import FleetHost, FleetLayout, HostService
+
+HERE: Final = Path(__file__).parent
+LIBRARY: Final = "etc/netdiag-demo"
+LOGIN: Final = "netdiag"
+# Hosts see these directories empty, not with the machine's contents.
+EMPTY_DIRECTORIES: Final = (
+    *("etc/ssh", "etc/init.d", "root", "home", "tmp", "var/tmp", "var/log", "var/lib", "var/spool", "mnt", "media"),
+)
+SSHD: Final = """\
+Port 22
+HostKey /etc/ssh/ssh_host_ed25519_key
+AuthorizedKeysFile /etc/ssh/authorized_keys/%u
+PermitRootLogin prohibit-password
+PasswordAuthentication no
+KbdInteractiveAuthentication no
+UsePAM no
+StrictModes no
+UseDNS no
+MaxStartups 100
+MaxSessions 20
+LogLevel ERROR
+PrintMotd no
+"""
+SUDOERS: Final = """\
+Defaults env_reset
+Defaults secure_path="/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+root ALL=(ALL:ALL) ALL
+@includedir /etc/sudoers.d
+"""
+# sudo never accepts a password: it either needs none or refuses.
+SUDO_PAM: Final = "auth required pam_deny.so\naccount required pam_permit.so\nsession required pam_permit.so\n"
+SUDO_RIGHT: Final = f"{LOGIN} ALL=(ALL:ALL) NOPASSWD: ALL\n"
+
+
+def find_python() -> str:
+    """Return the path of Python outside any virtual environment. Hosts run it with -I -S."""
+    return os.path.realpath(sys.executable)
+
+
+def write_file(path: Path, text: str, mode: int = 0o644) -> None:
+    """Write a file with exactly this mode, whatever the umask is."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(text)
+    path.chmod(mode)
+
+
+def create_disk(disk: Path, node: FleetHost, fleet: FleetLayout, keys: Mapping[str, str]) -> None:
+    """Create the disk of a host. `keys` has the texts of `host` (the private host key), `host.pub` and `client.pub`."""
+    upper = disk / "upper"
+    for part in ("upper", "work", "root"):
+        (disk / part).mkdir(parents=True)
+    for name in EMPTY_DIRECTORIES:
+        (upper / name).mkdir(parents=True)
+        os.setxattr(upper / name, "trusted.overlay.opaque", b"y")
+    for name in ("tmp", "var/tmp"):
+        (upper / name).chmod(0o1777)
+    (upper / "root").chmod(0o700)
+    etc = upper / "etc"
+    write_file(etc / "hostname", f"{node.name}\n")
+    write_file(etc / "machine-id", f"{secrets.token_hex(16)}\n", 0o444)
+    names = "".join(f"{other.address}\t{other.name}\n" for other in fleet.nodes)
+    write_file(etc / "hosts", f"127.0.0.1\tlocalhost\n::1\tlocalhost\n{names}")
+    write_file(etc / "resolv.conf", "# every name of the fleet is in /etc/hosts\n")
+    add_login(upper)
+    write_file(etc / "sudoers", SUDOERS, 0o440)
+    write_file(etc / "sudoers.d" / LOGIN, SUDO_RIGHT, 0o440)
+    write_file(etc / "pam.d/sudo", SUDO_PAM)
+    write_file(etc / "ssh/sshd_config", SSHD + _penalty_option())
+    write_file(etc / "ssh/ssh_host_ed25519_key", keys["host"], 0o600)
+    write_file(etc / "ssh/ssh_host_ed25519_key.pub", keys["host.pub"])
+    for login in (LOGIN, "root"):
+        write_file(etc / f"ssh/authorized_keys/{login}", keys["client.pub"])
+    for path in [*(HERE / "host").glob("*.sh"), *(HERE / "programs").glob("*.py")]:
+        write_file(upper / LIBRARY / path.name, path.read_text())
+    role = node.role
+    write_file(upper / LIBRARY / "network", network.format_host_network(fleet, node))
+    sysctls = ("net.core.somaxconn=4096", f"net.ipv4.ip_forward={1 if role.routes else 0}", *role.sysctls)
+    write_file(upper / LIBRARY / "sysctl", "".join(f"{line}\n" for line in sysctls))
+    write_file(upper / LIBRARY / "start", fleet.fill(role.start))
+    words = {
+        "PATH": CLEAN_ENVIRONMENT["PATH"],
+        "SERVICES": " ".join(service.name for service in role.services),
+        "MODULES": " ".join(role.modules),
+        "SSHD": find_tool("sshd"),
+        "PYTHON": find_python(),
+    }
+    write_file(upper / LIBRARY / "env", "".join(f"{name}='{word}'\n" for name, word in words.items()))
+    for service in role.services:
+        write_file(etc / "init.d" / service.name, (HERE / "host/service.sh").read_text(), 0o755)
+        write_file(etc / "default" / service.name, fleet.fill(_format_settings(service)))
+    for place, text in role.files.items():
+        write_file(upper / place, fleet.fill(text))
+    if node.guest:
+        (upper / "usr/lib/modules").mkdir(parents=True)
+        for kernel in MODULES.iterdir():
+            (upper / "usr/lib/modules" / kernel.name).symlink_to(kernel)
+
+
+def add_login(upper: Path) -> None:
+    """Add the bot's login user to copies of the machine's user and group lists."""
+    etc = upper / "etc"
+    users, groups = Path("/etc/passwd").read_text(), Path("/etc/group").read_text()
+    taken = {int(line.split(":")[2]) for text in (users, groups) for line in text.splitlines() if line.count(":") > 1}
+    number = next(number for number in range(900, 60000) if number not in taken)
+    write_file(etc / "passwd", f"{users}{LOGIN}:x:{number}:{number}:netdiag:/home/{LOGIN}:/bin/sh\n")
+    write_file(etc / "group", f"{groups}{LOGIN}:x:{number}:\n")
+    write_file(etc / "shadow", f"root:*:20000::::::\n{LOGIN}:*:20000:0:99999:7:::\n", 0o640)
+    home = upper / "home" / LOGIN
+    home.mkdir(mode=0o755)
+    os.chown(home, number, number)
+
+
+def _format_settings(service: HostService) -> str:
+    first, *rest = service.words
+    ours = (find_python(), "-I", "-S", f"/{LIBRARY}/{first}") if first.endswith(".py") else (first,)
+    command = " ".join((*ours, *rest))
+    return "".join(f"{key}='{value}'\n" for key, value in {"COMMAND": command, **service.settings}.items())
+
+
+@functools.cache  # one sshd for all hosts
+def _penalty_option() -> str:
+    """Return the option that keeps OpenSSH 9.8 and later from blocking an address after failed logins.
+
+    Older versions do not know the option and do not need it.
+    """
+    line = "PerSourcePenalties no\n"
+    known = subprocess.run(
+        [find_tool("sshd"), "-T", "-f", "/dev/null", "-o", line.strip().replace(" ", "=")],
+        capture_output=True, check=False, env=CLEAN_ENVIRONMENT,
+    )  # fmt: skip
+    return "" if b"Bad configuration option" in known.stderr or b"unsupported" in known.stderr.lower() else line
+
+
+def create_key_pair(room: Path, name: str) -> dict[str, str]:
+    """Create an ed25519 key pair. Returns its texts as `NAME` and `NAME.pub`."""
+    path = room / f"key-{name}"
+    run_command(
+        [find_tool("ssh-keygen"), "-q", "-t", "ed25519", "-N", "", "-C", f"{name} (netdiag demo)", "-f", str(path)]
+    )
+    pair = {name: path.read_text(), f"{name}.pub": path.with_suffix(".pub").read_text()}
+    path.unlink()
+    path.with_suffix(".pub").unlink()
+    return pair

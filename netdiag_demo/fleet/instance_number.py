@@ -1,0 +1,165 @@
+"""Assigns instance numbers to fleets and removes what killed fleets left behind.
+
+Each number has a lock file. The fleet that holds the lock owns every name that is derived from the number. A number
+with a note but without a held lock belongs to a killed fleet and is cleaned up.
+"""
+
+import contextlib
+import fcntl
+import json
+import os
+import shutil
+import signal
+import time
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from netdiag_demo.fleet import cgroups, cpu_quota
+from netdiag_demo.fleet.machine import FleetError, run_command, start_time
+from netdiag_demo.fleet.plan import INSTANCES, FleetLayout, plan_fleet
+
+REGISTRY = Path("/run/netdiag-demo")
+OWN_NETWORK = Path("/proc/self/ns/net")
+"""Names the network namespace that this process is in."""
+
+
+@dataclass(frozen=True, slots=True)
+class InstanceClaim:
+    """An instance number that this process holds as long as the descriptor is open."""
+
+    instance: int
+    lock: int
+
+    @property
+    def room(self) -> Path:
+        """The directory of this number, for mounts and the note."""
+        return REGISTRY / str(self.instance)
+
+    def note(self, **facts: Any) -> None:
+        """Write the note: what a later fleet must know to clean up after this one."""
+        self.room.mkdir(exist_ok=True)
+        (self.room / "note.new").write_text(json.dumps(facts | {"network": os.readlink(OWN_NETWORK)}))
+        (self.room / "note.new").replace(self.room / "note.json")
+
+    def release(self) -> None:
+        """Release the number and remove its directory."""
+        shutil.rmtree(self.room, ignore_errors=True)
+        (REGISTRY / f"{self.instance}.lock").unlink(missing_ok=True)
+        os.close(self.lock)
+        with contextlib.suppress(OSError):
+            REGISTRY.rmdir()
+
+
+def lock_instance(instance: int) -> InstanceClaim | None:
+    """Lock a number. Returns None if a running fleet holds it."""
+    path = REGISTRY / f"{instance}.lock"
+    while True:
+        REGISTRY.mkdir(mode=0o700, exist_ok=True)
+        try:
+            lock = os.open(path, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
+        except FileNotFoundError:
+            continue  # the last fleet has just removed the directory
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            if os.stat(path).st_ino == os.fstat(lock).st_ino:
+                return InstanceClaim(instance, lock)
+        except BlockingIOError:
+            os.close(lock)
+            return None
+        except FileNotFoundError:
+            pass  # its owner removed the file meanwhile, so it is not the lock any more
+        os.close(lock)
+
+
+def read_note(instance: int) -> dict[str, Any]:
+    """Return the note of a fleet, or an empty dictionary."""
+    try:
+        found = json.loads((REGISTRY / str(instance) / "note.json").read_text())
+    except (OSError, ValueError):
+        return {}
+    return found if isinstance(found, dict) else {}
+
+
+def list_instances() -> Iterator[int]:
+    """Yield the numbers of running and killed fleets."""
+    with contextlib.suppress(FileNotFoundError):
+        yield from sorted({int(path.name.split(".")[0]) for path in REGISTRY.iterdir() if path.name[0].isdigit()})
+
+
+def is_elsewhere(instance: int) -> bool:
+    """Whether a fleet has its link and its route in another network namespace: only a fleet there can remove them."""
+    network = read_note(instance).get("network")
+    return network not in (None, os.readlink(OWN_NETWORK)) and network in _list_networks()
+
+
+def _list_networks() -> Iterator[str]:
+    """Yield the network namespace of each process."""
+    for process in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):  # it has just ended
+            yield os.readlink(process / "ns" / "net")
+
+
+def remove_leftovers(claim: InstanceClaim) -> None:
+    """Remove the processes, links, routes and control groups that a killed fleet left behind."""
+    for pid, started in read_note(claim.instance).get("processes", {}).items():
+        if start_time(int(pid)) == started:
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(int(pid), signal.SIGKILL)
+    group = cgroups.get_fleet_group(claim.instance)
+    if group is not None and group.is_dir():
+        cgroups.kill_group(group)
+        cgroups.remove_group(group)
+    cpu_quota.remove_quota_leftovers(claim.instance)
+    remove_network(plan_fleet(claim.instance, 1))
+
+
+def remove_network(fleet: FleetLayout) -> None:
+    """Remove the fleet's link and route from the machine's own network namespace, if they exist."""
+    run_command(["ip", "link", "delete", fleet.leg], check=False)
+    run_command(["ip", "route", "delete", "unreachable", fleet.block], check=False)
+
+
+def lock_directory(directory: Path, *, patience: float) -> int:
+    """Lock the directory of a fleet. Returns a descriptor that holds the lock until it is closed.
+
+    Waits up to `patience` seconds for a fleet that is stopping, then raises FleetError.
+    """
+    directory.mkdir(parents=True, exist_ok=True)
+    held, deadline = os.open(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC), time.monotonic() + patience
+    while True:
+        try:
+            fcntl.flock(held, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            if time.monotonic() > deadline:
+                os.close(held)
+                raise FleetError(
+                    f"a fleet is already running in {directory}; stop it or use another directory"
+                ) from None
+            time.sleep(0.05)
+        else:
+            return held
+
+
+def claim_instance() -> InstanceClaim:
+    """Clean up after every killed fleet, then claim the first number whose addresses are not in use.
+
+    Raises FleetError if no number is free.
+    """
+    for instance in list_instances():
+        left = lock_instance(instance)
+        if left is not None:
+            remove_leftovers(left)
+            if is_elsewhere(instance):
+                os.close(left.lock)
+            else:
+                left.release()
+    for instance in range(INSTANCES):
+        mine = None if is_elsewhere(instance) else lock_instance(instance)
+        if mine is None:
+            continue
+        if not run_command(["ip", "route", "show", "root", plan_fleet(instance, 1).block]).strip():
+            return mine
+        mine.release()
+    raise FleetError("no free address block for a fleet in 198.18.0.0/16")

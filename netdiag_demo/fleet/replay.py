@@ -1,0 +1,86 @@
+"""Provides recordings of the demo hosts for machines that cannot run a fleet.
+
+Their names start with `recorded-`. A recorded host gives the same answers at every visit. netdiag can diagnose it and
+propose changes, but cannot apply them.
+"""
+
+import re
+import shutil
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any, Final
+
+from bot.core.hosts.host import HostFailure, Inventory
+from bot.core.visit import program as visit
+from bot.core.visit.probe import Probe
+from bot.core.visit.recording import Recording, dump_recording, make_recording, redact_recording
+from bot.engine.ports.clock import Clock
+from bot.engine.ports.hosts import Shell
+from netdiag_demo.fleet import inventory_files
+from netdiag_demo.fleet.disk import HERE
+from netdiag_demo.fleet.machine import FleetError
+
+RECORDINGS: Final = HERE / "recordings"
+PREFIX: Final = "recorded-"
+_SECRET: Final = b"demo hosts"
+"""One for all hosts, so that they still know each other's addresses."""
+
+
+def write_recorded_inventory(
+    directory: Path | str, people: inventory_files.PolicyPeople | None = None, *, self_approval: str = "never"
+) -> Path:
+    """Write an inventory of recorded hosts to `directory` and return its path. `people` is as in `Fleet.start`."""
+    place = Path(directory).resolve()
+    (place / "recordings").mkdir(parents=True, exist_ok=True)
+    hosts = {}
+    for path in sorted(RECORDINGS.glob("*.yaml")):
+        shutil.copyfile(path, place / "recordings" / path.name)
+        hosts[PREFIX + path.stem] = {
+            "address": "recorded",
+            "transport": "replay",
+            "recording": f"recordings/{path.name}",
+            "labels": {"recorded": "yes"},
+        }
+    inventory_files.write_yaml(place / "hosts.yaml", {"hosts": hosts, "groups": {"recorded": {"hosts": list(hosts)}}})
+    inventory_files.write_policy(place, people or {}, self_approval)
+    return place
+
+
+def format_notice(reason: str) -> str:
+    """Return the notice for users that the hosts are recorded. `reason` is the result of `availability`."""
+    return (
+        f"This machine cannot run demo hosts: {reason}. The hosts named {PREFIX}* are recordings of real visits. They "
+        "always show the same values, and netdiag cannot change them."
+    )
+
+
+async def record_hosts(
+    inventory: Inventory, shell: Shell, clock: Clock, probes: Mapping[str, Probe[Any]], window: float = 3.0
+) -> Mapping[str, Recording]:
+    """Visit every host with every probe and return the recordings, without data that identifies the machine.
+
+    Raises FleetError if a host could not be read.
+    """
+    asked, found = visit.with_dependencies(probes, probes), {}
+    deadline, most = visit.program_limits(asked, window)
+    for host in inventory.hosts.values():
+        nonce = clock.token()
+        begun = clock.now()
+        program = visit.compose_program(asked, nonce=nonce, window=window)
+        output = await shell.run(host, program, deadline=deadline, max_bytes=most)
+        if isinstance(output, HostFailure):
+            raise FleetError(f"{host.name}: {output.reason}")
+        taken = begun.strftime("%Y-%m-%dT%H:%M:%SZ")
+        kept = make_recording(output.stdout, asked, nonce, host=host.name, taken=taken, root=output.root)
+        found[host.name] = redact_recording(kept, name=PREFIX + host.name, secret=_SECRET)
+    return found
+
+
+_BUILD = re.compile(r"(?m)^(\s*(?:kernel=|dmesg .*Linux version )\d+\.\d+\.\d+)[- ].+$")
+
+
+def write_recordings(recordings: Mapping[str, Recording], directory: Path = RECORDINGS) -> None:
+    """Write recordings to files. The kernel version is kept without its build name."""
+    directory.mkdir(parents=True, exist_ok=True)
+    for name, recording in recordings.items():
+        (directory / f"{name}.yaml").write_text(_BUILD.sub(r"\1", dump_recording(recording)))

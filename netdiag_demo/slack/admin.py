@@ -1,0 +1,95 @@
+"""Injects faults into the local Slack over HTTP. Requests need the admin token of this run.
+
+curl -H "Authorization: Bearer $TOKEN" -d '{"kind": "drop", "at": "slash_commands"}' $URL/admin/faults
+"""
+
+import hmac
+from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import asdict, replace
+
+from aiohttp import web
+
+from netdiag_demo.slack.fault_injection import KINDS
+from netdiag_demo.slack.model import Json
+from netdiag_demo.slack.server import STATE_KEY, read_bearer_token
+from netdiag_demo.slack.state import WorkspaceState
+
+
+async def _request_reconnect(desk: WorkspaceState, body: Json) -> None:
+    await desk.link.disconnect(body.get("reason", "refresh_requested"))
+
+
+async def _break_sockets(desk: WorkspaceState, _body: Json) -> None:
+    await desk.link.cut()
+
+
+async def _expire_trigger_ids(desk: WorkspaceState, _body: Json) -> None:
+    desk.passes.expire_triggers()
+
+
+async def _exhaust_response_urls(desk: WorkspaceState, _body: Json) -> None:
+    desk.passes.exhaust_hooks()
+
+
+async def _revoke_bot_token(desk: WorkspaceState, body: Json) -> None:
+    desk.tokens = replace(desk.tokens, revoked=bool(body.get("revoked", True)))
+
+
+async def _switch_rate_limits(desk: WorkspaceState, body: Json) -> None:
+    desk.rates.enabled = bool(body.get("enabled", True))
+
+
+async def _disarm_faults(desk: WorkspaceState, _body: Json) -> None:
+    desk.faults.disarm()
+
+
+IMMEDIATE_FAULTS: Mapping[str, tuple[str, Callable[[WorkspaceState, Json], Awaitable[None]]]] = {
+    "disconnect": ("ask the app to reconnect, with a `reason`", _request_reconnect),
+    "cut": ("break the sockets without a close frame", _break_sockets),
+    "expire_triggers": ("expire every trigger id", _expire_trigger_ids),
+    "exhaust_response_urls": ("use up every response URL", _exhaust_response_urls),
+    "revoke_token": ('revoke the bot token ({"revoked": false} restores it)', _revoke_bot_token),
+    "rates": ('turn rate limits on or off ({"enabled": false})', _switch_rate_limits),
+    "disarm": ("remove every armed fault", _disarm_faults),
+}
+"""Faults that take effect immediately. The kinds in `KINDS` are armed first and strike later."""
+
+
+async def list_faults(request: web.Request) -> web.Response:
+    """GET: lists the known faults, the armed ones and those that have struck."""
+    desk = request.app[STATE_KEY]
+    if not _is_admin(request):
+        return web.json_response({"ok": False, "error": "not_authed"}, status=403)
+    known = {**KINDS, **{name: about for name, (about, _) in IMMEDIATE_FAULTS.items()}}
+    return web.json_response(
+        {
+            "ok": True,
+            "known": known,
+            "armed": [asdict(one) for one in desk.faults.armed],
+            "struck": [asdict(one) for one in desk.faults.struck],
+        }
+    )
+
+
+async def inject_fault(request: web.Request) -> web.Response:
+    """POST {"kind": …, "at": …, "times": …} and the settings of that kind: triggers or arms a fault."""
+    desk = request.app[STATE_KEY]
+    if not _is_admin(request):
+        return web.json_response({"ok": False, "error": "not_authed"}, status=403)
+    try:
+        body = dict(await request.json())
+        kind = str(body.pop("kind"))
+        if kind in IMMEDIATE_FAULTS:
+            await IMMEDIATE_FAULTS[kind][1](desk, body)
+        else:
+            desk.faults.arm(kind, str(body.pop("at", "*")), int(body.pop("times", 1)), **body)
+    except (ValueError, TypeError, KeyError) as error:
+        return web.json_response({"ok": False, "error": str(error)}, status=400)
+    return web.json_response({"ok": True})
+
+
+def _is_admin(request: web.Request) -> bool:
+    return hmac.compare_digest(read_bearer_token(request).encode(), request.app[STATE_KEY].tokens.admin.encode())
+
+
+ROUTES = (web.get("/admin/faults", list_faults), web.post("/admin/faults", inject_fault))

@@ -1,0 +1,19 @@
+"""Collects the supported Web API methods. Each module in this folder lists its own in `METHODS`."""
+
+from collections.abc import Mapping
+from importlib import import_module
+from pkgutil import iter_modules
+from types import MappingProxyType
+
+from netdiag_demo.slack.api.call import ApiMethod
+
+
+def _collect_methods() -> Mapping[str, ApiMethod]:
+    found: dict[str, ApiMethod] = {}
+    for module in iter_modules(__path__):
+        for method in getattr(import_module(f"{__name__}.{module.name}"), "METHODS", ()):
+            found[method.name] = method
+    return MappingProxyType(found)
+
+
+METHODS = _collect_methods()

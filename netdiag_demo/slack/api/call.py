@@ -1,0 +1,167 @@
+"""Reads and checks the arguments of a Web API call, and defines how it is refused."""
+
+import base64
+import binascii
+import json
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, TypeVar
+
+from bot.blockkit import Violation, find_violations
+from netdiag_demo.slack.model import Conversation, ConversationKind, Json
+from netdiag_demo.slack.state import WorkspaceState
+
+SCOPE_FAMILIES: Mapping[ConversationKind, str] = {
+    ConversationKind.PUBLIC: "channels",
+    ConversationKind.PRIVATE: "groups",
+    ConversationKind.IM: "im",
+}
+
+
+class ApiError(Exception):
+    """The call fails with this error code. `extra` is added to the reply."""
+
+    def __init__(self, error: str, **extra: Any) -> None:
+        super().__init__(error)
+        self.error = error
+        self.extra = extra
+
+
+@dataclass(frozen=True, slots=True)
+class ApiCall:
+    """The arguments of one call, from the query, form or JSON body."""
+
+    args: Mapping[str, Any]
+
+    def text(self, name: str, default: str = "") -> str:
+        """Return an argument as a string."""
+        value = self.args.get(name)
+        return default if value is None else str(value)
+
+    def need(self, name: str, error: str) -> str:
+        """Return a required string argument. Raises Refused with `error` if it is missing or empty."""
+        value = self.text(name)
+        if not value:
+            raise ApiError(error)
+        return value
+
+    def flag(self, name: str) -> bool:
+        """Return a boolean argument. `1` and `true` (any case) mean true."""
+        return self.text(name).lower() in ("1", "true")
+
+    def number(self, name: str, default: int, error: str) -> int:
+        """Return an integer argument. Raises Refused with `error` if it is not a number."""
+        try:
+            return int(self.text(name) or default)
+        except ValueError:
+            raise ApiError(error) from None
+
+    def json(self, name: str, error: str) -> Any:
+        """Return a structured argument, given as JSON or as a string that contains JSON. None if it is absent."""
+        value = self.args.get(name)
+        if not isinstance(value, str):
+            return value
+        if not value:
+            return None
+        try:
+            return json.loads(value)
+        except ValueError:
+            raise ApiError(error) from None
+
+
+MethodHandler = Callable[[WorkspaceState, ApiCall], Json]
+
+
+@dataclass(frozen=True, slots=True)
+class ApiMethod:
+    """A Web API method. One of `scopes` is required; `{}` in a scope stands for the kind of conversation.
+
+    `credential` is the kind of token that it accepts: "bot", "app" or "any".
+    """
+
+    name: str
+    answer: MethodHandler
+    tier: str
+    scopes: tuple[str, ...] = ()
+    credential: str = "bot"
+
+
+def check_scopes(desk: WorkspaceState, method: ApiMethod, call: ApiCall) -> None:
+    """Raise Refused with missing_scope if the manifest grants none of the method's scopes."""
+    if not method.scopes:
+        return
+    where = desk.world.channels.get(call.text("channel"))
+    families = [SCOPE_FAMILIES[where.kind]] if where is not None else list(SCOPE_FAMILIES.values())
+    needed = [scope.format(family) for scope in method.scopes for family in families]
+    if desk.manifest.scopes.isdisjoint(needed):
+        raise ApiError(
+            "missing_scope", needed=",".join(dict.fromkeys(needed)), provided=",".join(sorted(desk.manifest.scopes))
+        )
+
+
+def find_conversation(desk: WorkspaceState, call: ApiCall, name: str = "channel") -> Conversation:
+    """Return the channel that an argument refers to: an id, a #name, or a user id for a direct message."""
+    given = call.text(name)
+    if given.startswith("U") and given in desk.world.people and given != desk.app.user_id:
+        return desk.im(given)
+    try:
+        found = desk.channel(given)
+    except LookupError:
+        raise ApiError("channel_not_found") from None
+    if found.kind is not ConversationKind.PUBLIC and desk.app.user_id not in found.members:
+        raise ApiError("channel_not_found")
+    return found
+
+
+def require_membership(desk: WorkspaceState, where: Conversation, error: str = "not_in_channel") -> None:
+    """Raise Refused with `error` if the bot is not in the channel."""
+    if desk.app.user_id not in where.members:
+        raise ApiError(error)
+
+
+SIZE_CODES = frozenset({"msg_blocks_too_long", "view_too_large"})
+"""Codes of Block Kit violations that Slack returns as the error of the call itself."""
+
+
+def raise_violations(found: Sequence[Violation], error: str, too_long: str | None = None) -> None:
+    """Raise Refused if there are Block Kit violations: with a size code if one applies, otherwise with `error`.
+
+    `too_long` replaces the size code in methods that have a code of their own for it.
+    """
+    if not found:
+        return
+    size = next((too_long or fault.code for fault in found if fault.code in SIZE_CODES), None)
+    messages = [f"[ERROR] {fault.message} [json-pointer:{fault.pointer or '/'}]" for fault in found]
+    raise ApiError(
+        size or error,
+        errors=[fault.message for fault in found],
+        response_metadata={"messages": messages},
+    )
+
+
+def read_blocks(call: ApiCall, too_long: str | None = None) -> list[Json] | None:
+    """Return the `blocks` argument after checking it against the Block Kit rules. None if it is absent."""
+    blocks = call.json("blocks", "invalid_blocks_format")
+    if blocks is None:
+        return None
+    if not isinstance(blocks, list):
+        raise ApiError("invalid_blocks_format")
+    raise_violations(find_violations(blocks), "invalid_blocks", too_long)
+    return blocks
+
+
+T = TypeVar("T")
+
+
+def paginate(items: Sequence[T], call: ApiCall, default: int = 100, most: int = 1_000) -> tuple[Sequence[T], str]:
+    """Return the page that `cursor` and `limit` select from a list, and the next cursor ("" at the end)."""
+    limit = min(max(call.number("limit", default, "invalid_cursor"), 1), most)
+    start = 0
+    if cursor := call.text("cursor"):
+        try:
+            start = int(base64.b64decode(cursor, validate=True).removeprefix(b"next:"))
+        except (binascii.Error, ValueError):
+            raise ApiError("invalid_cursor") from None
+    end = start + limit
+    following = base64.b64encode(f"next:{end}".encode()).decode() if end < len(items) else ""
+    return items[start:end], following

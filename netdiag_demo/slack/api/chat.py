@@ -1,0 +1,184 @@
+"""Web API methods with which the bot posts, updates and deletes messages."""
+
+from dataclasses import replace
+from typing import Any
+
+from bot.blockkit import TEXT_MAX, UPDATE_TEXT_MAX, find_violations
+from netdiag_demo.slack import blocks as kit
+from netdiag_demo.slack.api.call import (
+    ApiCall,
+    ApiError,
+    ApiMethod,
+    find_conversation,
+    raise_violations,
+    read_blocks,
+    require_membership,
+)
+from netdiag_demo.slack.json_shapes import message_json as shown
+from netdiag_demo.slack.model import Conversation, ConversationKind, Json, StoredMessage
+from netdiag_demo.slack.state import WorkspaceState
+
+
+def _read_metadata(call: ApiCall) -> Json | None:
+    metadata = call.json("metadata", "invalid_metadata_format")
+    if metadata is None:
+        return None
+    if not isinstance(metadata, dict) or not isinstance(metadata.get("event_payload"), dict):
+        raise ApiError("invalid_metadata_format")
+    if not isinstance(metadata.get("event_type"), str):
+        raise ApiError("invalid_metadata_schema")
+    return metadata
+
+
+def _read_attachments(call: ApiCall) -> list[Json] | None:
+    attachments = call.json("attachments", "invalid_blocks_format")
+    if attachments is None:
+        return None
+    if isinstance(attachments, list) and len(attachments) > 100:  # noqa: PLR2004 - Slack's limit
+        raise ApiError("too_many_attachments")
+    raise_violations(find_violations({"text": "-", "attachments": attachments}), "invalid_blocks")
+    return list(attachments)
+
+
+def read_message_fields(desk: WorkspaceState, call: ApiCall, too_long: str | None = None) -> dict[str, Any]:
+    """Return the message fields that the arguments set: text, blocks, attachments and metadata.
+
+    `too_long` is the method's own error code for blocks with too much text.
+    """
+    markdown = call.text("markdown_text")
+    if markdown and (call.args.get("blocks") or call.text("text")):
+        raise ApiError("markdown_text_conflict")
+    blocks = [{"type": "markdown", "text": markdown}] if markdown else read_blocks(call, too_long)
+    given: dict[str, Any] = {}
+    if blocks is not None:
+        given["blocks"] = kit.normalize_blocks(blocks, desk.mint.short)
+    if (attachments := _read_attachments(call)) is not None:
+        given["attachments"] = tuple(attachments)
+    if (metadata := _read_metadata(call)) is not None:
+        given["metadata"] = metadata
+    if markdown or call.args.get("text") is not None:
+        given["text"] = markdown or call.text("text")
+    return given
+
+
+def _find_parent_ts(desk: WorkspaceState, call: ApiCall, where: Conversation) -> str | None:
+    """Return the ts of the parent message. As on Slack, the ts of a reply selects the parent of that reply."""
+    wanted = call.text("thread_ts")
+    if not wanted:
+        return None
+    parent = desk.world.message(where.id, wanted)
+    if parent is None:
+        raise ApiError("cannot_reply_to_message")
+    return parent.thread_ts or parent.ts
+
+
+def _has_no_content(given: dict[str, Any]) -> bool:
+    return not (given.get("text") or given.get("blocks") or given.get("attachments"))
+
+
+def post_message(desk: WorkspaceState, call: ApiCall) -> Json:
+    """Post a message in a channel or thread."""
+    where = find_conversation(desk, call)
+    if where.kind is ConversationKind.IM and not desk.manifest.messages_tab:
+        raise ApiError("messages_tab_disabled")
+    if "chat:write.public" not in desk.manifest.scopes or where.kind is not ConversationKind.PUBLIC:
+        require_membership(desk, where)
+    if where.archived:
+        raise ApiError("is_archived")
+    given = read_message_fields(desk, call)
+    if _has_no_content(given):
+        raise ApiError("no_text")
+    given["text"] = given.get("text", "")[:TEXT_MAX]
+    message = StoredMessage(
+        ts=desk.mint.ts(),
+        channel=where.id,
+        user=desk.app.user_id,
+        thread_ts=_find_parent_ts(desk, call, where),
+        broadcast=call.flag("reply_broadcast"),
+        mrkdwn=call.text("mrkdwn", "true").lower() != "false",
+        **given,
+    )
+    desk.post(message)
+    return {
+        "channel": where.id,
+        "ts": message.ts,
+        "message": shown(message, desk.world, desk.app, metadata=True),
+    }
+
+
+def post_ephemeral(desk: WorkspaceState, call: ApiCall) -> Json:
+    """Post an ephemeral message for one person."""
+    where = find_conversation(desk, call)
+    require_membership(desk, where)
+    user = call.text("user")
+    if user not in where.members:
+        raise ApiError("user_not_in_channel")
+    given = read_message_fields(desk, call, "msg_too_long")
+    if _has_no_content(given):
+        raise ApiError("no_text")
+    thread = _find_parent_ts(desk, call, where)
+    message = StoredMessage(
+        ts=desk.mint.ts(), channel=where.id, user=desk.app.user_id, thread_ts=thread, recipient=user, **given
+    )
+    desk.post(message)
+    return {"message_ts": message.ts}
+
+
+def _find_own_message(desk: WorkspaceState, call: ApiCall, error: str) -> StoredMessage:
+    where = find_conversation(desk, call)
+    found = desk.world.message(where.id, call.text("ts"))
+    if found is None:
+        raise ApiError("message_not_found")
+    if found.user != desk.app.user_id:
+        raise ApiError(error)
+    return found
+
+
+def update_message(desk: WorkspaceState, call: ApiCall) -> Json:
+    """Change a message of the bot. Blocks and attachments are kept if they are not given; `[]` removes them."""
+    old = _find_own_message(desk, call, "cant_update_message")
+    if len(call.text("text")) > UPDATE_TEXT_MAX:
+        raise ApiError("msg_too_long")
+    given = read_message_fields(desk, call, "msg_too_long")
+    if not given:
+        raise ApiError("no_text")
+    new = replace(old, **given)
+    if not (new.text or new.blocks or new.attachments or new.files):
+        raise ApiError("no_text")
+    # Slack marks a message as edited only if it is plain text.
+    if "blocks" not in given and "attachments" not in given and new.text != old.text:
+        new = replace(new, edited=desk.mint.ts())
+    desk.edit(new)
+    return {
+        "channel": new.channel,
+        "ts": new.ts,
+        "text": new.text,
+        "message": shown(new, desk.world, desk.app, metadata=True),
+    }
+
+
+def delete_message(desk: WorkspaceState, call: ApiCall) -> Json:
+    """Delete a message of the bot."""
+    old = _find_own_message(desk, call, "cant_delete_message")
+    desk.delete(old)
+    return {"channel": old.channel, "ts": old.ts}
+
+
+def get_permalink(desk: WorkspaceState, call: ApiCall) -> Json:
+    """Return the URL of a message. It opens the message's channel or thread on the browser page."""
+    where = find_conversation(desk, call)
+    found = desk.world.message(where.id, call.text("message_ts"))
+    if found is None:
+        raise ApiError("message_not_found")
+    thread = f"?thread_ts={found.thread_ts}&cid={where.id}" if found.is_reply else ""
+    address = f"{desk.app.origin}/archives/{where.id}/p{found.ts.replace('.', '')}{thread}"
+    return {"channel": where.id, "permalink": address}
+
+
+METHODS = (
+    ApiMethod("chat.postMessage", post_message, "message", ("chat:write",)),
+    ApiMethod("chat.postEphemeral", post_ephemeral, "t4", ("chat:write",)),
+    ApiMethod("chat.update", update_message, "t3", ("chat:write",)),
+    ApiMethod("chat.delete", delete_message, "t3", ("chat:write",)),
+    ApiMethod("chat.getPermalink", get_permalink, "special"),
+)

@@ -1,0 +1,79 @@
+"""Web API methods about the app itself: tests, Socket Mode, workspace and bot info, validation of blocks."""
+
+from bot.blockkit import find_violations
+from netdiag_demo.slack.api.call import ApiCall, ApiError, ApiMethod
+from netdiag_demo.slack.model import Json
+from netdiag_demo.slack.state import WorkspaceState
+
+
+def api_test(_desk: WorkspaceState, call: ApiCall) -> Json:
+    """Return the arguments, or fail with the error that the caller asks for."""
+    if error := call.text("error"):
+        raise ApiError(error, args=dict(call.args))
+    return {"args": dict(call.args)}
+
+
+def auth_test(desk: WorkspaceState, _call: ApiCall) -> Json:
+    """Return the workspace and the bot that the token belongs to."""
+    return {
+        "url": f"{desk.app.origin}/",
+        "team": desk.world.team_name,
+        "user": desk.app.name,
+        "team_id": desk.world.team_id,
+        "user_id": desk.app.user_id,
+        "bot_id": desk.app.bot_id,
+        "app_id": desk.app.app_id,
+        "app_name": desk.app.name,
+        "is_enterprise_install": False,
+    }
+
+
+def connections_open(desk: WorkspaceState, _call: ApiCall) -> Json:
+    """Return a Socket Mode URL for one connection."""
+    return {"url": f"{desk.app.origin.replace('http', 'ws', 1)}/link/?{desk.link.ticket()}"}
+
+
+def team_info(desk: WorkspaceState, _call: ApiCall) -> Json:
+    """Return the workspace."""
+    world = desk.world
+    return {
+        "team": {"id": world.team_id, "name": world.team_name, "domain": world.domain, "email_domain": "", "icon": {}}
+    }
+
+
+def bots_info(desk: WorkspaceState, call: ApiCall) -> Json:
+    """Return the bot. Other bot ids are refused."""
+    if call.text("bot", desk.app.bot_id) != desk.app.bot_id:
+        raise ApiError("bot_not_found")
+    bot = {
+        "id": desk.app.bot_id,
+        "deleted": False,
+        "name": desk.app.name,
+        "updated": 0,
+        "app_id": desk.app.app_id,
+        "user_id": desk.app.user_id,
+        "icons": {},
+    }
+    return {"bot": bot}
+
+
+def blocks_validate(_desk: WorkspaceState, call: ApiCall) -> Json:
+    """Check one of `blocks`, `message` or `view` against the Block Kit rules."""
+    given = [name for name in ("blocks", "message", "view") if call.args.get(name) not in (None, "")]
+    if len(given) != 1:
+        said = "must provide exactly one of `blocks`, `view`, or `message`"
+        raise ApiError("invalid_arguments", response_metadata={"messages": [said]})
+    found = find_violations(call.json(given[0], f"invalid_{given[0]}"))
+    if found:
+        raise ApiError(f"invalid_{given[0]}", errors=[fault.document() for fault in found])
+    return {}
+
+
+METHODS = (
+    ApiMethod("api.test", api_test, "t4", credential="any"),
+    ApiMethod("auth.test", auth_test, "special", credential="any"),
+    ApiMethod("apps.connections.open", connections_open, "t3", credential="app"),
+    ApiMethod("team.info", team_info, "t3", ("team:read",)),
+    ApiMethod("bots.info", bots_info, "t3", ("users:read",)),
+    ApiMethod("blocks.validate", blocks_validate, "t4", credential="any"),
+)

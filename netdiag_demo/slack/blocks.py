@@ -1,0 +1,203 @@
+"""Finds the interactive elements of Block Kit blocks and builds the values they send. Pure functions.
+
+Slack adds defaults (block_id, action_id, emoji, verbatim) to the blocks it stores. The same is done here, so that
+payloads look like real ones.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from netdiag_demo.slack.model import Json
+
+INTERACTIVE_TYPES = frozenset(
+    {
+        "button",
+        "overflow",
+        "static_select",
+        "external_select",
+        "users_select",
+        "conversations_select",
+        "channels_select",
+        "multi_static_select",
+        "multi_external_select",
+        "multi_users_select",
+        "multi_conversations_select",
+        "multi_channels_select",
+        "checkboxes",
+        "radio_buttons",
+        "datepicker",
+        "timepicker",
+        "datetimepicker",
+        "plain_text_input",
+        "number_input",
+        "email_text_input",
+        "url_text_input",
+        "workflow_button",
+        "feedback_buttons",
+        "icon_button",
+    }
+)
+
+STATE_KEYS: Mapping[str, tuple[str, str]] = {
+    # element type: (key of its state entry, key of its initial value)
+    "plain_text_input": ("value", "initial_value"),
+    "number_input": ("value", "initial_value"),
+    "email_text_input": ("value", "initial_value"),
+    "url_text_input": ("value", "initial_value"),
+    "static_select": ("selected_option", "initial_option"),
+    "external_select": ("selected_option", "initial_option"),
+    "radio_buttons": ("selected_option", "initial_option"),
+    "checkboxes": ("selected_options", "initial_options"),
+    "multi_static_select": ("selected_options", "initial_options"),
+    "multi_external_select": ("selected_options", "initial_options"),
+    "users_select": ("selected_user", "initial_user"),
+    "multi_users_select": ("selected_users", "initial_users"),
+    "conversations_select": ("selected_conversation", "initial_conversation"),
+    "multi_conversations_select": ("selected_conversations", "initial_conversations"),
+    "channels_select": ("selected_channel", "initial_channel"),
+    "multi_channels_select": ("selected_channels", "initial_channels"),
+    "datepicker": ("selected_date", "initial_date"),
+    "timepicker": ("selected_time", "initial_time"),
+    "datetimepicker": ("selected_date_time", "initial_date_time"),
+}
+
+
+class InteractiveElement(NamedTuple):
+    """An interactive element and the block that contains it."""
+
+    block: Json
+    element: Json
+
+
+def find_elements(blocks: Sequence[Json]) -> Iterator[InteractiveElement]:
+    """Yield every interactive element of the blocks, in order."""
+    for block in blocks:
+        parts = [block.get("accessory"), block.get("element"), *block.get("elements", ()), *block.get("actions", ())]
+        for part in parts:
+            if isinstance(part, dict) and part.get("type") in INTERACTIVE_TYPES:
+                yield InteractiveElement(block, part)
+
+
+def find_element(blocks: Sequence[Json], action_id: str, block_id: str | None = None) -> InteractiveElement | None:
+    """Return the first element with this action_id, in the given block if `block_id` is set."""
+    return next(
+        (
+            one
+            for one in find_elements(blocks)
+            if one.element.get("action_id") == action_id and block_id in (None, one.block.get("block_id"))
+        ),
+        None,
+    )
+
+
+def normalize_blocks(blocks: Sequence[Json], mint: Callable[[], str]) -> tuple[Json, ...]:
+    """Return the blocks as Slack stores them: with missing ids generated and defaults of text objects added."""
+    return tuple(_normalize_block(block, mint) for block in blocks)
+
+
+def _normalize_block(block: Json, mint: Callable[[], str]) -> Json:
+    out = {key: _normalize_value(value, mint) for key, value in block.items()}
+    out.setdefault("block_id", mint())
+    if out["type"] == "input":
+        out = {"optional": False, "dispatch_action": False, **out}
+    return out
+
+
+def _normalize_value(value: Any, mint: Callable[[], str]) -> Any:
+    if isinstance(value, list | tuple):
+        return [_normalize_value(one, mint) for one in value]
+    if not isinstance(value, dict):
+        return value
+    out = {key: _normalize_value(one, mint) for key, one in value.items()}
+    kind = out.get("type")
+    if kind == "plain_text":
+        out.setdefault("emoji", True)
+    elif kind == "mrkdwn":
+        out.setdefault("verbatim", False)
+    elif kind in INTERACTIVE_TYPES:
+        out.setdefault("action_id", mint())
+    return out
+
+
+def build_state(blocks: Sequence[Json], given: Mapping[str, Mapping[str, Json]] | None = None) -> Json:
+    """Return `state.values` of a surface: the value of each stateful element, from `given` or its initial value."""
+    values: dict[str, Json] = {}
+    for block, element in find_elements(blocks):
+        known = STATE_KEYS.get(element["type"])
+        if known is None:
+            continue
+        key, initial = known
+        empty: Any = [] if key.endswith("s") else None
+        entry = {"type": element["type"], key: element.get(initial, empty)}
+        theirs = (given or {}).get(block["block_id"], {}).get(element["action_id"])
+        if theirs is not None:
+            entry = {"type": element["type"], key: _parse_state_value(element, key, theirs)}
+        values.setdefault(block["block_id"], {})[element["action_id"]] = entry
+    return values
+
+
+def _parse_state_value(element: Json, key: str, theirs: Any) -> Any:
+    """Return the value of a state entry, given the entry itself or a plain value (a text, or an option's value)."""
+    value = theirs[key] if isinstance(theirs, dict) and key in theirs else theirs
+    if key == "selected_option" and isinstance(value, str):
+        return find_option(element, value)
+    if key == "selected_options" and isinstance(value, list | tuple):
+        return [find_option(element, one) if isinstance(one, str) else one for one in value]
+    return value
+
+
+def list_options(element: Json) -> list[Json]:
+    """Return the options of an element, including those in groups. An external select has none."""
+    groups = element.get("option_groups") or ()
+    return [*element.get("options", ()), *(one for group in groups for one in group.get("options", ()))]
+
+
+def find_option(element: Json, value: str) -> Json:
+    """Return the option with this value. For an external select, build one with the value as its text."""
+    for one in list_options(element):
+        if one.get("value") == value:
+            return one
+    if "external" in element["type"]:
+        return {"text": {"type": "plain_text", "text": value, "emoji": True}, "value": value}
+    known = ", ".join(str(one.get("value")) for one in list_options(element))
+    raise LookupError(f"{element['type']} {element.get('action_id')!r} has no option {value!r}; it has: {known}")
+
+
+def find_input_errors(blocks: Sequence[Json], values: Mapping[str, Mapping[str, Json]]) -> dict[str, str]:
+    """Return Slack's error text by block_id, for each input that the Slack client would reject."""
+    faults: dict[str, str] = {}
+    for block, element in find_elements(blocks):
+        if block["type"] != "input":
+            continue
+        key = STATE_KEYS.get(element["type"], ("value", ""))[0]
+        value = values.get(block["block_id"], {}).get(element["action_id"], {}).get(key)
+        if value in (None, "", []):
+            if not block.get("optional"):
+                faults[block["block_id"]] = "Please complete this required field."
+        elif element["type"] == "plain_text_input":
+            shortest, longest = element.get("min_length", 0), element.get("max_length", 3000)
+            if len(value) < shortest:
+                faults[block["block_id"]] = f"Must be at least {shortest} characters."
+            elif len(value) > longest:
+                faults[block["block_id"]] = f"Must be less than {longest + 1} characters."
+    return faults
+
+
+def build_action(control: InteractiveElement, chosen: Json, ts: str) -> Json:
+    """Return the entry in `actions` of a block_actions payload for one use of a control.
+
+    `chosen` is the selected value, in the format of a state entry (`selected_option`, `value`, …).
+    """
+    block, element = control
+    kind = element["type"]
+    out: Json = {"action_id": element["action_id"], "block_id": block["block_id"]}
+    for key in ("text", "value", "style", "confirm", "placeholder"):
+        if key in element and (key != "value" or kind == "button"):
+            out[key] = element[key]
+    key = STATE_KEYS.get(kind, ("selected_option", ""))[0]
+    if kind == "overflow" or kind in STATE_KEYS:
+        picked = chosen.get(key, chosen.get("value"))
+        if picked is None and kind == "overflow" and len(element["options"]) == 1:
+            picked = element["options"][0]  # a menu sends an option or nothing at all
+        out[key] = _parse_state_value(element, key, picked)
+    return {**out, "type": kind, "action_ts": ts}

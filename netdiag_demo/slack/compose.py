@@ -1,0 +1,98 @@
+"""Converts typed text to mrkdwn and a rich_text block, as Slack's message field does. Pure functions."""
+
+import re
+from collections.abc import Iterator
+
+from netdiag_demo.slack.model import Json, Workspace
+
+_TOKEN = re.compile(
+    r"```\n?(?P<pre>.+?)\n?```"
+    r"|`(?P<code>[^`\n]+)`"
+    r"|(?<![\w*])\*(?P<bold>[^*\n]+)\*(?![\w*])"
+    r"|(?<![\w_])_(?P<italic>[^_\n]+)_(?![\w_])"
+    r"|(?<![\w~])~(?P<strike>[^~\n]+)~(?![\w~])"
+    r"|(?P<url>https?://[^\s<>|]+[^\s<>|.,;:!?)\]}'\"])"
+    r"|(?<!\w)@(?P<at>[A-Za-z0-9._-]*[A-Za-z0-9_-])"
+    r"|(?<!\w)#(?P<hash>[a-z0-9_-]+)"
+    r"|:(?P<emoji>[a-z0-9_+-]+):",
+    re.DOTALL,
+)
+_BROADCASTS = frozenset({"here", "channel", "everyone"})
+_MARKS = {"code": "`", "bold": "*", "italic": "_", "strike": "~"}
+
+
+def escape_text(text: str) -> str:
+    """Escape `&`, `<` and `>`, so that typed text is not read as markup."""
+    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
+
+
+def compose_message(typed: str, world: Workspace, block_id: str) -> tuple[str, list[Json]]:
+    """Return a message's `text` and `blocks` for the typed text."""
+    text: list[str] = []
+    blocks: list[Json] = []
+    section: list[Json] = []
+    for mrkdwn, element in _parse_elements(typed, world):
+        text.append(mrkdwn)
+        if element["type"] == "rich_text_preformatted":
+            if section:
+                blocks.append({"type": "rich_text_section", "elements": section})
+                section = []
+            blocks.append(element)
+        else:
+            section.append(element)
+    if section:
+        blocks.append({"type": "rich_text_section", "elements": section})
+    return "".join(text), [{"type": "rich_text", "block_id": block_id, "elements": blocks}]
+
+
+def _parse_elements(typed: str, world: Workspace) -> Iterator[tuple[str, Json]]:
+    """Yield pairs of mrkdwn and rich text element. Adjacent plain text is one pair."""
+    plain = ""
+    end = 0
+    for match in _TOKEN.finditer(typed):
+        plain += typed[end : match.start()]
+        end = match.end()
+        piece = _convert_token(match, world)
+        if piece is None:
+            plain += match.group()
+            continue
+        if plain:
+            yield escape_text(plain), {"type": "text", "text": plain}
+            plain = ""
+        yield piece
+    plain += typed[end:]
+    if plain:
+        yield escape_text(plain), {"type": "text", "text": plain}
+
+
+def _convert_token(match: re.Match[str], world: Workspace) -> tuple[str, Json] | None:
+    """Return one token as mrkdwn and rich text, or None if it is plain text because the name is unknown."""
+    kind = match.lastgroup or ""
+    body = match.group(kind)
+    mark = _MARKS.get(kind, "")
+    named = _resolve_name(kind, body, world)
+    pieces: dict[str, tuple[str, Json]] = {
+        "pre": (
+            f"```{escape_text(body)}```",
+            {"type": "rich_text_preformatted", "border": 0, "elements": [{"type": "text", "text": body}]},
+        ),
+        "url": (f"<{escape_text(body)}>", {"type": "link", "url": body}),
+        "emoji": (f":{body}:", {"type": "emoji", "name": body}),
+    }
+    if mark:
+        return f"{mark}{escape_text(body)}{mark}", {"type": "text", "text": body, "style": {kind: True}}
+    return pieces.get(kind, named)
+
+
+def _resolve_name(kind: str, body: str, world: Workspace) -> tuple[str, Json] | None:
+    """Return the person, group or channel that `@body` or `#body` refers to, or None."""
+    if kind == "hash":
+        rooms = (one for one in world.channels.values() if one.name == body)
+        return next(((f"<#{one.id}>", {"type": "channel", "channel_id": one.id}) for one in rooms), None)
+    if body in _BROADCASTS:
+        return f"<!{body}>", {"type": "broadcast", "range": body}
+    people = (one for one in world.people.values() if one.name.casefold() == body.casefold())
+    groups = (one for one in world.usergroups.values() if one.handle == body)
+    person = next(((f"<@{one.id}>", {"type": "user", "user_id": one.id}) for one in people), None)
+    group = (({"type": "usergroup", "usergroup_id": one.id}, one.id) for one in groups)
+    return person or next(((f"<!subteam^{id_}>", element) for element, id_ in group), None)

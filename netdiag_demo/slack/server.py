@@ -1,0 +1,163 @@
+"""Serves the requests of the app: Web API, file uploads, response URLs and Socket Mode."""
+
+import asyncio
+import hmac
+import json
+from dataclasses import replace
+from typing import Any
+
+from aiohttp import web
+
+from netdiag_demo.slack import response_urls as hooks
+from netdiag_demo.slack.api import METHODS
+from netdiag_demo.slack.api.call import ApiCall, ApiError, ApiMethod, check_scopes
+from netdiag_demo.slack.model import Json
+from netdiag_demo.slack.state import RecordedCall, WorkspaceState
+
+STATE_KEY = web.AppKey("desk", WorkspaceState)
+
+
+async def read_arguments(request: web.Request) -> dict[str, Any]:
+    """Return the arguments of a call, merged from the query and the form or JSON body. The body takes precedence."""
+    args: dict[str, Any] = dict(request.query)
+    if request.method != "POST" or not request.can_read_body:
+        return args
+    if request.content_type == "application/json":
+        try:
+            body = await request.json()
+        except ValueError:
+            raise ApiError("invalid_form_data") from None
+        if not isinstance(body, dict):
+            raise ApiError("invalid_array_arg")
+        return args | body
+    if request.content_type in ("application/x-www-form-urlencoded", "multipart/form-data"):
+        return args | dict(await request.post())
+    raise ApiError("invalid_post_type")
+
+
+def check_token(desk: WorkspaceState, method: ApiMethod, token: str) -> None:
+    """Raise Refused with Slack's error code if the token is missing, wrong, revoked or of the wrong type."""
+    if not token:
+        raise ApiError("not_authed")
+    kinds = {desk.tokens.bot: "bot", desk.tokens.app: "app"}
+    kind = next((kind for known, kind in kinds.items() if hmac.compare_digest(known.encode(), token.encode())), None)
+    if kind is None:
+        raise ApiError("invalid_auth")
+    if kind == "bot" and desk.tokens.revoked:
+        raise ApiError("token_revoked")
+    if method.credential not in ("any", kind):
+        raise ApiError("not_allowed_token_type")
+
+
+def read_bearer_token(request: web.Request) -> str:
+    """Return the bearer token of the Authorization header, or ""."""
+    scheme, _, token = request.headers.get("Authorization", "").partition(" ")
+    return token.strip() if scheme.lower() == "bearer" else ""
+
+
+def run_call(desk: WorkspaceState, name: str, token: str, call: ApiCall) -> tuple[int, Json, dict[str, str]]:
+    """Run one Web API call. Returns the HTTP status, the reply and extra headers."""
+    try:
+        method = _find_method(name)
+        check_token(desk, method, token)
+        if wait := _get_retry_after(desk, method, call):
+            return 429, {"ok": False, "error": "ratelimited"}, {"Retry-After": str(wait)}
+        check_scopes(desk, method, call)
+        _raise_armed_error(desk, name)
+        # Slack lists the scopes of the token in each reply.
+        granted = {"X-OAuth-Scopes": ",".join(sorted(desk.manifest.scopes))} if token == desk.tokens.bot else {}
+        return 200, {"ok": True, **_run_method(desk, method, call)}, granted
+    except ApiError as error:
+        return 200, {"ok": False, "error": error.error, **error.extra}, {}
+
+
+def _run_method(desk: WorkspaceState, method: ApiMethod, call: ApiCall) -> Json:
+    reply = method.answer(desk, call)
+    return reply if desk.organisation is None else desk.organisation.shape_reply(method.name, reply)
+
+
+def _find_method(name: str) -> ApiMethod:
+    if name not in METHODS:
+        raise ApiError("unknown_method", req_method=name)
+    return METHODS[name]
+
+
+def _get_retry_after(desk: WorkspaceState, method: ApiMethod, call: ApiCall) -> int:
+    """Return the seconds for Retry-After, from an armed fault or the method's tier, or 0 if the call may proceed."""
+    armed = desk.faults.take("rate_limit", method.name)
+    if armed is not None:
+        return int(armed.with_.get("retry_after", 1))
+    return desk.rates.wait(method.name, method.tier, call.text("channel"), desk.mint.now())
+
+
+def _raise_armed_error(desk: WorkspaceState, name: str) -> None:
+    armed = desk.faults.take("error", name)
+    if armed is None:
+        return
+    messages = armed.with_.get("messages")
+    extra = {"response_metadata": {"messages": messages}} if messages else {}
+    raise ApiError(armed.with_.get("error", "internal_error"), **extra)
+
+
+async def handle_api_call(request: web.Request) -> web.StreamResponse:
+    """Handle POST and GET /api/METHOD."""
+    desk = request.app[STATE_KEY]
+    name = request.match_info["method"]
+    try:
+        args = await read_arguments(request)
+    except ApiError as error:
+        return web.json_response({"ok": False, "error": error.error})
+    token = read_bearer_token(request) or str(args.pop("token", ""))
+    if (broken := desk.faults.take("status", name)) is not None:
+        status = broken.with_.get("status", 503)
+        desk.calls.append(RecordedCall(name, args, status, {}))
+        return web.Response(status=status, text="upstream connect error")
+    if (slow := desk.faults.take("slow", name)) is not None:
+        await asyncio.sleep(slow.with_.get("seconds", 1.0))
+    status, reply, headers = run_call(desk, name, token, ApiCall(args))
+    desk.calls.append(RecordedCall(name, args, status, reply))
+    if desk.faults.take("lost_reply", name) is not None and request.transport is not None:
+        request.transport.close()
+    return web.json_response(reply, status=status, headers=headers)
+
+
+async def handle_upload(request: web.Request) -> web.Response:
+    """Receive the content of a file at the URL from files.getUploadURLExternal."""
+    desk = request.app[STATE_KEY]
+    file = desk.uploads.get(request.match_info["ticket"])
+    if file is None:
+        return web.Response(status=404, text="file_not_found")
+    content = await request.read()
+    if request.content_type == "multipart/form-data":
+        parts = [part for part in (await request.post()).values() if isinstance(part, web.FileField)]
+        content = parts[0].file.read() if parts else b""
+    binary = file.mimetype.startswith("text/") and b"\0" in content
+    kind = "application/octet-stream" if binary else file.mimetype
+    desk.uploads[request.match_info["ticket"]] = replace(file, content=content, mimetype=kind)
+    return web.Response(text=f"OK - {len(content)}")
+
+
+async def handle_response_url(request: web.Request) -> web.Response:
+    """Handle a request to a response URL."""
+    try:
+        body = json.loads(await request.text())
+    except ValueError:
+        return web.Response(status=400, text="invalid_payload")
+    if not isinstance(body, dict):
+        return web.Response(status=400, text="invalid_payload")
+    status, said = hooks.handle_response(request.app[STATE_KEY], request.match_info["id"], body)
+    return web.Response(status=status, text=said)
+
+
+async def handle_socket(request: web.Request) -> web.StreamResponse:
+    """Handle a Socket Mode connection."""
+    return await request.app[STATE_KEY].link.serve(request)
+
+
+ROUTES = (
+    web.post("/api/{method}", handle_api_call),
+    web.get("/api/{method}", handle_api_call),
+    web.post("/upload/v1/{ticket}", handle_upload),
+    web.post("/hooks/{kind}/{team}/{id}", handle_response_url),
+    web.get("/link/", handle_socket),
+)

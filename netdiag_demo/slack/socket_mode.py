@@ -1,0 +1,192 @@
+"""Sends events and interactions to the app over Socket Mode: single-use URLs, envelopes, acks by envelope_id.
+
+There are no recordings of real hello and disconnect messages or envelopes to compare with. They follow Slack's
+documentation and what the client library reads.
+"""
+
+import asyncio
+import json
+from collections import deque
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import Any, Literal
+
+from aiohttp import WSMsgType, web
+
+from netdiag_demo.slack.fault_injection import FaultInjector
+from netdiag_demo.slack.ids import IdGenerator
+from netdiag_demo.slack.model import Json
+
+CONNECTIONS_MAX = 10
+FRAME_MAX = 4 * 1024 * 1024
+DisconnectReason = Literal["warning", "refresh_requested", "link_disabled", "too_many_websockets"]
+
+
+@dataclass(frozen=True, slots=True)
+class DeliveryTiming:
+    """Seconds within which the app must acknowledge, and the delays before an unacknowledged event is sent again."""
+
+    ack: float = 3.0
+    retries: tuple[float, ...] = (0.0, 60.0, 300.0)
+
+
+@dataclass(frozen=True, slots=True)
+class SentEnvelope:
+    """A recorded envelope and its result, for tests. Includes envelopes that were dropped by an injected fault."""
+
+    envelope: Json
+    fate: Literal["acked", "timeout", "no_socket"]
+    answer: Json | None = None
+
+
+class NotAcknowledged(Exception):
+    """The app did not acknowledge. The message is `dispatch_failed` (no socket) or `operation_timeout`."""
+
+
+class SocketModeServer:
+    """The app's Socket Mode connections and the envelopes that wait for an ack."""
+
+    def __init__(self, mint: IdGenerator, faults: FaultInjector, app_id: str, pace: DeliveryTiming) -> None:
+        self.pace = pace
+        self.changed: Callable[[], None] = lambda: None
+        """Called after a socket opens or closes, and after an envelope is acknowledged or fails."""
+        self.shape: Callable[[str, Json], Json] = lambda _kind, payload: payload
+        """Called with each payload before it is sent. Returns what the app gets."""
+        self.sent: deque[SentEnvelope] = deque(maxlen=1_000)
+        self._mint, self._faults, self._app_id = mint, faults, app_id
+        self._tickets: dict[str, bool] = {}
+        self._sockets: dict[web.WebSocketResponse, web.Request] = {}
+        self._waiting: dict[str, asyncio.Future[Json]] = {}
+        self._turn = 0
+
+    @property
+    def connections(self) -> int:
+        """The number of open sockets."""
+        return len(self._sockets)
+
+    def ticket(self) -> str:
+        """Create the query string of a URL for one handshake."""
+        ticket = self._mint.secret()
+        self._tickets[ticket] = self._faults.take("burned_ticket", "apps.connections.open") is None
+        for old in list(self._tickets)[:-1_000]:
+            del self._tickets[old]
+        return f"ticket={ticket}&app_id={self._app_id}"
+
+    async def serve(self, request: web.Request) -> web.StreamResponse:
+        """Handle one socket, from handshake to close."""
+        ticket = request.query.get("ticket", "")
+        fresh = self._tickets.get(ticket, False)
+        self._tickets[ticket] = False
+        if not fresh or self._faults.take("refuse_socket", "*") is not None:
+            return web.json_response({"ok": False, "error": "invalid_ticket"}, status=401)
+        socket = web.WebSocketResponse(max_msg_size=FRAME_MAX, heartbeat=30)
+        await socket.prepare(request)
+        if len(self._sockets) >= CONNECTIONS_MAX:
+            await socket.send_json({"type": "disconnect", "reason": "too_many_websockets", "debug_info": {}})
+            await socket.close()
+            return socket
+        self._sockets[socket] = request
+        try:
+            await socket.send_json(self._create_hello())
+            self.changed()
+            async for frame in socket:
+                if frame.type is WSMsgType.TEXT:
+                    self._process_ack(frame.data)
+        finally:
+            del self._sockets[socket]
+            self.changed()
+        return socket
+
+    def _create_hello(self) -> Json:
+        return {
+            "type": "hello",
+            "num_connections": len(self._sockets),
+            "debug_info": {"host": "applink-local", "build_number": 1, "approximate_connection_time": 18_060},
+            "connection_info": {"app_id": self._app_id},
+        }
+
+    def _process_ack(self, text: str) -> None:
+        """Process an ack. It may arrive on any socket; only the envelope_id matters."""
+        try:
+            frame = json.loads(text)
+        except ValueError:
+            return
+        waiting = self._waiting.get(frame.get("envelope_id", "")) if isinstance(frame, dict) else None
+        if waiting is not None and not waiting.done():
+            waiting.set_result(frame.get("payload") or {})
+
+    async def ask(
+        self, kind: str, payload: Json, *, accepts: bool = True, extra: Mapping[str, Any] | None = None
+    ) -> Json:
+        """Send an envelope and return the payload of the ack. Raises NoAnswer if there is no ack in time."""
+        envelope: Json = {
+            "envelope_id": self._mint.secret(32),
+            "payload": self.shape(kind, payload),
+            "type": kind,
+            "accepts_response_payload": accepts,
+            **(extra or {}),
+        }
+        waiting: asyncio.Future[Json] = asyncio.get_running_loop().create_future()
+        self._waiting[envelope["envelope_id"]] = waiting
+        fate: Literal["acked", "timeout", "no_socket"] = "timeout"
+        answer = None
+        late = self._faults.take("delay", kind)
+        if late is not None:
+            await asyncio.sleep(late.with_.get("seconds", 1.0))
+        try:
+            async with asyncio.timeout(self.pace.ack):
+                if not await self._send_envelope(kind, envelope):
+                    fate = "no_socket"
+                    raise NotAcknowledged("dispatch_failed")
+                answer = await waiting
+            fate = "acked"
+        except TimeoutError:
+            raise NotAcknowledged("operation_timeout") from None
+        finally:
+            del self._waiting[envelope["envelope_id"]]
+            self.sent.append(SentEnvelope(envelope, fate, answer))
+            self.changed()
+        return answer
+
+    async def _send_envelope(self, kind: str, envelope: Json) -> bool:
+        """Send the envelope on the next socket in turn. Returns False if there is none. Armed faults strike here."""
+        if self._faults.take("drop", kind) is not None:
+            return True
+        copies = 2 if self._faults.take("duplicate", kind) is not None else 1
+        for _ in range(copies):
+            live = [socket for socket in self._sockets if not socket.closed]
+            if not live:
+                return False
+            turn, self._turn = self._turn, self._turn + 1
+            try:
+                await live[turn % len(live)].send_json(envelope)
+            except ConnectionError:
+                return await self._send_envelope(kind, envelope) if len(live) > 1 else False
+        return True
+
+    async def tell(self, payload: Json) -> bool:
+        """Deliver an event, with the retries that `pace` defines. Returns whether it was acknowledged."""
+        reason = ""
+        for attempt in range(len(self.pace.retries) + 1):
+            if attempt:
+                await asyncio.sleep(self.pace.retries[attempt - 1])
+            extra = {"retry_attempt": attempt, "retry_reason": reason}
+            try:
+                await self.ask("events_api", payload, accepts=False, extra=extra)
+            except NotAcknowledged as error:
+                reason = "timeout" if str(error) == "operation_timeout" else "connection_failed"
+            else:
+                return True
+        return False
+
+    async def disconnect(self, reason: DisconnectReason = "refresh_requested") -> None:
+        """Fault: ask the app to reconnect, then close the sockets."""
+        for socket in list(self._sockets):
+            await socket.send_json({"type": "disconnect", "reason": reason, "debug_info": {"host": "applink-local"}})
+            await socket.close()
+
+    async def cut(self) -> None:
+        """Fault: break the connections without a close frame."""
+        for request in list(self._sockets.values()):
+            if request.transport is not None:
+                request.transport.abort()
