@@ -26,7 +26,6 @@ from pydantic import BaseModel
 
 from bot.adapters.files.inventory import load_inventory
 from bot.app import App, open_app
-from bot.core.garbage import pause_garbage_collection
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.people import Actor
 from bot.core.report.measure import Measure
@@ -213,8 +212,7 @@ async def _store(app: App, task: PlannedRun, hosts: Sequence[HostReport], begin:
     assert isinstance(sweeper, Sweeper)
     fire = await claim_manual_run(context, SWEEP)
     begin()
-    with pause_garbage_collection():  # as the sweeper does
-        stored, report = await sweeper.judge.judged(SWEEP, replace(fire, run=task.run), task, hosts, {})
+    stored, report = await sweeper.judge.judged(SWEEP, replace(fire, run=task.run), task, hosts, {})
     assert stored is not None, "no other process runs this sweep"
     await record_run(app.journal, task.ask, report)
     await sweeper.retell(SWEEP, stored)

@@ -17,7 +17,6 @@ from pathlib import Path
 from benchmarks._replayed import Meter, OwnAddresses, write_inventory
 from bot.app import open_app
 from bot.app.serve import run_bot
-from bot.core.garbage import keep_for_good
 from bot.core.hosts.host import Host, HostFailure, Transport
 from bot.engine.ports.hosts import ProgramOutput, Shell
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
@@ -76,7 +75,6 @@ async def serve(folder: Path) -> None:
         observer = replace(app.desk.observer, shell=shell)
         app.remedy.shell, app.remedy.observer = shell, observer
         app.files.begin()
-        keep_for_good()
         await run_bot(replace(app, desk=replace(app.desk, observer=observer)), stop=stop, ready=asyncio.Event())
 
 

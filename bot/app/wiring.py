@@ -29,7 +29,7 @@ from bot.core.change.action import Action
 from bot.core.change.approval import ChangeState
 from bot.core.errors import ConfigError, Unavailable
 from bot.core.hosts.host import Inventory
-from bot.core.lazy_mapping import LazyMapping
+from bot.core.live_mapping import LazyMapping
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
 from bot.core.visit.probe import Probe

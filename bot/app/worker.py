@@ -12,7 +12,7 @@ from bot.adapters.store import Store
 from bot.app.this_machine import SystemClock
 from bot.app.wiring import QUEUE_LIBRARY, open_fleet_files, uses_server
 from bot.core.errors import ConfigError, NoStore, Unavailable
-from bot.core.lazy_mapping import LazyMapping
+from bot.core.live_mapping import LazyMapping
 from bot.engine.diagnosis.batch import BatchReader
 from bot.engine.diagnosis.observe import Observer
 from bot.settings import Settings

@@ -3,13 +3,26 @@
 netdiag itself never imports this module. A retired optimisation is replaced by its plain equivalent.
 """
 
-from collections.abc import Callable, Mapping
+import asyncio
+import sqlite3
+from collections.abc import Callable, Iterator, Mapping, Sequence, Set
+from contextlib import closing, contextmanager
 from dataclasses import dataclass
-from typing import Any, TypeVar, TypeVarTuple
+from functools import partial
+from math import isfinite
+from typing import Any, NamedTuple, Self, TypeVar, TypeVarTuple
 
-from pydantic import BaseModel
+import aiosqlite
+import asyncssh
+from pydantic import AfterValidator, BaseModel
 
 from bot.actions import _sysctl_words
+from bot.core.cel.operations import Undecided
+from bot.core.cel.values import MAX_TEXT, MAX_WEIGHT, check_plain_value
+from bot.core.cel.variables import VariableValues
+from bot.core.diagnosis.checks import PlainFacts
+from bot.core.playbook.params import bind_parameters
+from bot.core.playbook.playbook import Playbook, required_by_playbooks
 from bot.core.visit.probe import Facts, Reading, Unknown
 
 T = TypeVar("T")
@@ -83,3 +96,260 @@ CHOICES = tuple((key, _list_choices(key, values)) for key, values in _sysctl_wor
 def find_choices(key: str) -> dict[str, Choice]:
     """The values that a sysctl can have, if they are few."""
     return _list_choices(key, _sysctl_words.find_values(key))
+
+
+# The batch compiler. Its callers evaluate whatever it is unsure of, which is now everything.
+
+
+class Question(NamedTuple):
+    """Is there an item for which all conditions are true? With `values`, theirs are asked for of each such item.
+
+    `each` has the items; without it, the host is the only one. `names` are those of an item's parts, and `lets` has
+    expressions that may be used after them. `scope` says which item it is.
+    """
+
+    each: str | None
+    names: Sequence[str]
+    lets: Mapping[str, str]
+    conditions: Sequence[str]
+    values: Sequence[str] = ()
+    scope: Sequence[str] = ()
+
+
+class Search:
+    """Numbered questions, none of which is answered in advance."""
+
+    pays_from = part_size = 20
+
+    def __init__(self, questions: Mapping[int, Question]) -> None:
+        self._questions = questions
+
+    def run(self, world: VariableValues, found: list[Sequence[Any]], unsure: set[int]) -> None:
+        """Add the number of every question to `unsure`."""
+        del world, found
+        unsure.update(self._questions)
+
+    def list_reasons(self, number: int, world: VariableValues) -> Sequence[str] | None:
+        """Return None: the question has to be evaluated."""
+        del number, world
+        return None
+
+
+class Screened(NamedTuple):
+    """The numbers of the checks and measures to evaluate, and the results of the others."""
+
+    unsure: Set[int]
+    absent: Mapping[int, str]
+    rows: Mapping[int, Sequence[Sequence[Any]]]
+
+
+class Screening:
+    """The single-host checks of some playbooks, then their measures, numbered in this order."""
+
+    def __init__(self, playbooks: Sequence[Playbook]) -> None:
+        self.checks = [(book, check) for book in playbooks for check in book.checks if not check.across]
+        self.measures = [(book, rule) for book in playbooks for rule in book.measures]
+        self.probes = required_by_playbooks(playbooks)
+        self._playbooks = playbooks
+
+    def bind(self, params: Mapping[str, Any]) -> Mapping[str, Mapping[str, Any]]:
+        """Return the parameters of each playbook. Raises RequestError."""
+        return {book.name: bind_parameters(book, params) for book in self._playbooks}
+
+    def run(self, seen: PlainFacts, params: Mapping[str, Mapping[str, Any]]) -> Screened:
+        """Report every check and measure as unsure."""
+        del seen, params
+        return Screened(set(range(len(self.checks) + len(self.measures))), {}, {})
+
+
+def prepare_screening(playbooks: tuple[Playbook, ...]) -> Screening:
+    """Return the screening for these playbooks."""
+    return Screening(playbooks)
+
+
+class Let(NamedTuple):
+    """A `let` value, and the names that it may use. `kept` is the dictionary of the code that keeps it, by `key`."""
+
+    source: str
+    scope: Mapping[str, Any]
+    kept: str
+    key: int
+
+
+def take_list(items: Any) -> Any:
+    """The items of a list."""
+    if type(items) is list:
+        return items
+    raise Undecided
+
+
+def take_pairs(items: Any) -> Any:
+    """The keys of a map with their values."""
+    if type(items) is dict:
+        return items.items()
+    raise Undecided
+
+
+def limit_size(value: Any) -> Any:
+    """A value that others use, unless it is too large for that."""
+    kind = type(value)
+    if kind is int or (kind is float and isfinite(value)) or (kind is str and len(value) <= MAX_TEXT):
+        return value
+    if isinstance(check_plain_value(value, MAX_WEIGHT), Unknown):
+        raise Undecided
+    return value
+
+
+def limit_text(value: Any) -> Any:
+    """The same for a part of the facts, which is not copied: only a text may be too long."""
+    return value if type(value) is dict or type(value) is list else limit_size(value)
+
+
+# Memory and garbage collection
+
+
+class LeanModel(BaseModel):
+    """A plain pydantic model."""
+
+
+def share_field_names(model: BaseModel) -> None:
+    """Leave the model as it is."""
+    del model
+
+
+def share_keys(value: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the mapping itself."""
+    return value
+
+
+SHARED_KEYS = AfterValidator(share_keys)
+
+
+@contextmanager
+def pause_garbage_collection() -> Iterator[None]:
+    """Run the block, and leave the garbage collector on."""
+    yield
+
+
+def keep_for_good() -> None:
+    """Leave the garbage collector as it is."""
+
+
+# SSH
+
+
+def send_no_empty_packets(connection: asyncssh.SSHClientConnection) -> None:
+    """Leave the connection as it is."""
+    del connection
+
+
+# SQLite
+
+READ, WRITE = "BEGIN", "BEGIN IMMEDIATE"
+ROWS_AT_ONCE = 200
+
+
+@dataclass(frozen=True, slots=True)
+class Executed:
+    """The result of a statement. `rows` has all rows, and `more` is None."""
+
+    description: Any
+    rowcount: int
+    lastrowid: int | None
+    rows: Sequence[Any]
+    more: sqlite3.Cursor | None
+
+
+class FileConnection(aiosqlite.Connection):
+    """An aiosqlite connection that also runs functions on the `sqlite3` connection, which must allow other threads."""
+
+    def __init__(self, connector: Callable[[], sqlite3.Connection], iter_chunk_size: int) -> None:
+        def connect() -> sqlite3.Connection:
+            self._file = connector()
+            return self._file
+
+        super().__init__(connect, iter_chunk_size)
+        self._begin = ""
+
+    def cursor(self) -> "StatementCursor":  # type: ignore[override]  # as SQLAlchemy needs it
+        """Return a cursor for one statement."""
+        return StatementCursor(self)
+
+    def begin(self, statement: str) -> None:
+        """Begin a transaction with the next statement."""
+        self._begin = statement
+
+    async def run(self, statement: Callable[[sqlite3.Cursor], object]) -> Executed:
+        """Run a statement, and read its rows."""
+        if self._begin:
+            await self.execute_fetchall(self._begin)
+            self._begin = ""
+        with closing(self._file.cursor()) as cursor:
+            await self.work(partial(statement, cursor))
+            rows = await self.work(cursor.fetchall)
+            return Executed(cursor.description, cursor.rowcount, cursor.lastrowid, rows, None)
+
+    async def prepare(self, step: Callable[[sqlite3.Connection], None]) -> None:
+        """Call `step` with the `sqlite3` connection."""
+        await self.work(partial(step, self._file))
+
+    async def work(self, step: Callable[[], Any]) -> Any:
+        """Call `step` in a thread."""
+        return await asyncio.to_thread(step)
+
+    async def commit(self) -> None:
+        """Commit the transaction."""
+        self._begin = ""
+        await super().commit()
+
+    async def rollback(self) -> None:
+        """Roll back the transaction."""
+        self._begin = ""
+        await super().rollback()
+
+
+class StatementCursor:
+    """Runs one statement, and holds its rows."""
+
+    description: Any = None
+    rowcount = -1
+    lastrowid: int | None = None
+    arraysize = 1
+
+    def __init__(self, connection: FileConnection) -> None:
+        self._connection = connection
+        self._rows: Sequence[Any] = ()
+
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def execute(self, statement: str, parameters: Sequence[Any] = ()) -> None:
+        """Run a statement."""
+        self._keep(await self._connection.run(lambda cursor: cursor.execute(statement, parameters)))
+
+    async def executemany(self, statement: str, parameters: Sequence[Sequence[Any]]) -> None:
+        """Run a statement once for each set of parameters."""
+        self._keep(await self._connection.run(lambda cursor: cursor.executemany(statement, parameters)))
+
+    def _keep(self, done: Executed) -> None:
+        self.description, self.rowcount, self.lastrowid = done.description, done.rowcount, done.lastrowid
+        self._rows = done.rows
+
+    async def fetchmany(self, size: int = 1) -> Sequence[Any]:
+        """Return at most `size` of the remaining rows."""
+        some, self._rows = self._rows[:size], self._rows[size:]
+        return some
+
+    async def fetchall(self) -> Sequence[Any]:
+        """Return the remaining rows."""
+        return await self.fetchmany(len(self._rows))
+
+    async def close(self) -> None:
+        """Discard the remaining rows."""
+        self._rows = ()
+
+
+def connect_file(database: str, **options: Any) -> FileConnection:
+    """Return a connection that opens the file when it is awaited. `options` are those of `sqlite3.connect`."""
+    options["check_same_thread"] = False
+    return FileConnection(partial(sqlite3.connect, database, **options), iter_chunk_size=ROWS_AT_ONCE)

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Sequence
-from functools import lru_cache
 
 from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
@@ -45,7 +44,6 @@ def parse_duration(text: str) -> float:
     return int(found) if found == int(found) else found
 
 
-@lru_cache(maxsize=256)
 def parse_seconds(text: str) -> float:
     """Read a duration, or a number alone, which is in seconds. Raises RequestError."""
     return float(text) if _BARE.fullmatch(text) else float(parse_duration(text))

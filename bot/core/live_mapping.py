@@ -1,7 +1,8 @@
-"""A mapping whose content may be replaced, and how to keep one version of it."""
+"""Mappings that get their content from a function: on every access, or on the first one."""
 
 from collections.abc import Callable, ItemsView, Iterator, KeysView, Mapping, ValuesView
 from dataclasses import dataclass
+from functools import cache
 from typing import TypeVar
 
 K = TypeVar("K")
@@ -37,6 +38,16 @@ class LiveMapping(Mapping[K, V]):
     def items(self) -> ItemsView[K, V]:
         """The items as they are now."""
         return self.now().items()
+
+
+class LazyMapping(LiveMapping[K, V]):
+    """The mapping that `load` returns on first access, so that commands which do not need it start faster."""
+
+    load: Callable[[], Mapping[K, V]]
+
+    def __init__(self, load: Callable[[], Mapping[K, V]]) -> None:
+        self.load = load
+        super().__init__(cache(load))
 
 
 def pin(mapping: Mapping[K, V]) -> Mapping[K, V]:

@@ -6,7 +6,6 @@ UDP have their group as a prefix, as in nstat (IpOutNoRoutes), because several g
 
 import re
 from collections.abc import Mapping, Sequence
-from functools import lru_cache
 from itertools import chain, compress
 from operator import ne
 from typing import Any
@@ -101,10 +100,9 @@ def measure_growth(before: Mapping[str, int], after: Mapping[str, int], seconds:
     if names != tuple(before):  # a kernel prints the same columns each time, but a file may be missing
         names = tuple(name for name in names if name in before)
         before, after = ({name: counters[name] for name in names} for counters in (before, after))
-    delta, rate = _list_unchanged(names)
+    delta = {name: 0 for name in names if name not in _GAUGES}
+    rate = dict.fromkeys(delta, 0.0)
     moved = list(compress(names, map(ne, after.values(), before.values())))
-    if moved:
-        delta, rate = delta.copy(), rate.copy()
     for name in moved:
         grown = after[name] - before[name]
         if grown < 0 and _WORD - _NEAR <= before[name] < _WORD and after[name] < _NEAR:
@@ -116,13 +114,6 @@ def measure_growth(before: Mapping[str, int], after: Mapping[str, int], seconds:
         else:
             delta[name], rate[name] = grown, round(grown / seconds, 3)
     return {"value": value, "delta": delta, "rate": rate}
-
-
-@lru_cache(maxsize=64)
-def _list_unchanged(names: tuple[str, ...]) -> tuple[dict[str, int], dict[str, float]]:
-    """The increase and rate of counters that stand still, as nearly all do during a visit."""
-    counters = [name for name in names if name not in _GAUGES]
-    return dict.fromkeys(counters, 0), dict.fromkeys(counters, 0.0)
 
 
 _LINE = re.compile(r"^(?:/proc/(\d{1,10})/[\w/.-]{1,60}:)?(\w{0,20}:)(.*)$", re.MULTILINE)
@@ -164,12 +155,7 @@ def _parse_header(row: str, group: str) -> tuple[str, ...]:
 
 def _name_counters(row: _Row) -> dict[str, int]:
     names, numbers = row
-    return dict(zip(_join_names(names), parse_number_row(numbers[1:]), strict=True))
-
-
-@lru_cache(maxsize=64)
-def _join_names(groups: tuple[tuple[str, ...], ...]) -> tuple[str, ...]:
-    return tuple(chain.from_iterable(groups))
+    return dict(zip(chain.from_iterable(names), parse_number_row(numbers[1:]), strict=True))
 
 
 def _require_counters(counters: Mapping[str, int]) -> None:

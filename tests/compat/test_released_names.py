@@ -117,6 +117,8 @@ def test_every_released_name_is_found_and_takes_what_it_took(file: Path) -> None
                 faults.append(f"{place}.{name} is gone")
             elif parameters is not None and isinstance(thing, ModuleType):
                 faults.append(f"{place}.{name} is a module and was a function")
+            elif thing is BaseModel.model_post_init:
+                continue  # its parameter is positional-only, so the name does not matter
             elif parameters is not None and callable(thing):
                 faults += [f"{place}.{name}: {fault}" for fault in broken_calls(thing, parameters)]
             elif isinstance(thing, type) and (file.stem, f"{place}.{name}") not in CHANGED_CONSTRUCTORS:

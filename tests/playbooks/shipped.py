@@ -10,13 +10,11 @@ from bot.adapters.files.playbooks import cases, finding_pages
 from bot.adapters.files.playbooks.cases import list_case_files, read_case
 from bot.adapters.files.playbooks.finding_pages import build_finding_pages
 from bot.adapters.files.playbooks.load import load_playbooks, read_specs
-from bot.core.cel.search import Search
 from bot.core.playbook.case import PlaybookCase
 from bot.core.playbook.playbook import Playbook
 from bot.probes import catalog as probe_catalog
 
 FOLDER = Path(__file__).parents[2] / "playbooks"
-Search.pays_from, Search.part_size = 1, 1_000  # judge each case as a sweep judges its later hosts
 PROBES, ACTIONS = probe_catalog(), action_catalog()
 
 

@@ -10,7 +10,6 @@ import re
 import sys
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
-from functools import lru_cache
 from typing import Any, NamedTuple
 
 import yaml
@@ -313,7 +312,6 @@ _NUMBERS: tuple[tuple[re.Pattern[str], Callable[[str], int | float]], ...] = (
 )
 
 
-@lru_cache(maxsize=1_000)
 def parse_scalar(text: str) -> Any:
     """Convert a plain scalar by the YAML 1.2 core schema to null, bool, int, float or text."""
     if text in _WORDS:

@@ -1,6 +1,7 @@
 """Collects the credentials to log in to a host: key files, certificates, and the keys of an SSH agent."""
 
 import os
+import struct
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from copy import copy
@@ -141,10 +142,9 @@ class Credentials:
         """From when to when each certificate file is valid that was offered so far, in seconds since the epoch."""
         found = {}
         for file, (_, known) in tuple(self._parsed.items()):
-            if isinstance(known, asyncssh.SSHCertificate):
+            if isinstance(known, asyncssh.SSHCertificate) and not known.is_x509:
                 with suppress(OSError, ValueError):  # it was removed since: it is not offered any more
-                    now = self._read_cached(file, asyncssh.read_certificate)
-                    found[file] = (now._valid_after, now._valid_before)
+                    found[file] = _read_validity(self._read_cached(file, asyncssh.read_certificate))
         return found
 
     def close(self) -> None:
@@ -159,6 +159,20 @@ class Credentials:
         if self._parsed.get(file, (None,))[0] != version:
             self._parsed[file] = version, parse(file)
         return self._parsed[file][1]
+
+
+def _read_validity(certificate: asyncssh.SSHCertificate) -> tuple[int, int]:
+    """Read the validity period from an OpenSSH certificate (PROTOCOL.certkeys): asyncssh has no accessor for it."""
+    key, data = certificate.key.public_data, certificate.public_data
+    key_fields = _skip_string(key)  # the algorithm
+    data = _skip_string(_skip_string(data))  # the algorithm and the nonce
+    data = data[len(key_fields) + struct.calcsize(">QI") :]  # the key, the serial number and the type
+    after, before = struct.unpack_from(">QQ", _skip_string(_skip_string(data)))  # the key ID and the principals
+    return after, before
+
+
+def _skip_string(data: bytes) -> bytes:
+    return data[4 + int.from_bytes(data[:4]) :]
 
 
 def _certify(pair: Any, certificate: Any) -> Any:

@@ -1,9 +1,11 @@
 """Logs in to a host over SSH."""
 
 import asyncio
+import logging
 import re
 import socket
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from fnmatch import fnmatchcase
 from functools import lru_cache
 from ipaddress import ip_address
@@ -13,15 +15,15 @@ import asyncssh
 from asyncssh.encryption import get_default_encryption_algs, get_encryption_algs
 from asyncssh.kex import get_default_kex_algs, get_kex_algs
 from asyncssh.mac import get_default_mac_algs, get_mac_algs
-from asyncssh.packet import PacketDecodeError, SSHPacket
 
 from bot.adapters.ssh.client_config import ClientOptions
 from bot.adapters.ssh.credentials import ClientKey
 from bot.adapters.ssh.login_failure import LOGIN_WITHIN, SlowLoginError, explain_login_error, explain_old_algorithms
-from bot.adapters.ssh.packets import send_no_empty_packets
 from bot.adapters.ssh.plan import LoginPlan
 from bot.adapters.ssh.trust import TrustedKeys
 from bot.core.hosts.host import Host, HostFailure
+
+logging.getLogger("asyncssh").setLevel(logging.WARNING)  # its info messages take a third of the time of a login
 
 KEEPALIVE = 5
 """Seconds without data until a keepalive request is sent; after two without an answer the connection is closed."""
@@ -58,8 +60,6 @@ _ALGORITHMS: Mapping[str, tuple[str, Callable[[], Sequence[bytes]], Callable[[],
 }
 """Options of ssh that choose algorithms: what asyncssh calls them, which ones it has, and its defaults."""
 _HANG_UPS = (asyncssh.ConnectionLost, ConnectionResetError)
-_OFFER_HEAD = 17
-"""Bytes before the lists in the first message of a key exchange: its type, and a random number."""
 _FAMILIES = {"inet": socket.AF_INET, "inet6": socket.AF_INET6}
 
 
@@ -98,28 +98,20 @@ class LoginWitness(asyncssh.SSHClient):
     def connection_made(self, conn: asyncssh.SSHClientConnection) -> None:
         """The way to the host is open. Its SSH server has not answered yet."""
         self.connection = conn
-        send_no_empty_packets(conn)
-
-    def begin_auth(self, username: str) -> None:
-        """Offer the first key at once. asyncssh would ask first for the ways to log in, which takes a round trip."""
-        del username
-        setattr(self.connection, "_auth_methods", [b"publickey"])  # noqa: B010 - it has no name for it
 
     @property
     def answered(self) -> bool:
         """Whether an SSH server has answered."""
         return self.connection is not None and bool(self.connection.get_extra_info("server_version"))
 
+    @property
+    def in_key_exchange(self) -> bool:
+        """Whether an SSH server has answered, but encryption has not started."""
+        return self.connection is not None and self.answered and not self.connection.get_extra_info("send_cipher")
+
     def read_host_key_types(self) -> list[str]:
-        """The types of host keys that the server offered. One without a common type hangs up and does not say why."""
-        said = SSHPacket(self.connection.get_hash_prefix()) if self.connection is not None else SSHPacket(b"")
-        try:
-            *_, offer = (said.get_string() for _ in range(4))
-            lists = SSHPacket(offer[_OFFER_HEAD:])
-            _, types = lists.get_namelist(), lists.get_namelist()
-        except PacketDecodeError:
-            return []
-        return [name.decode("ascii", "replace") for name in types]
+        """The type of the host key that was refused, if any."""
+        return [self.key.get_algorithm()] if self.key else []
 
     def validate_host_public_key(self, host: str, addr: str, port: int, key: asyncssh.SSHKey) -> bool:
         """Refuse every key that is not in known_hosts."""
@@ -181,10 +173,36 @@ async def log_in(
     except asyncssh.PermissionDenied as error:
         return explain_login_error(error, host, trust, offered)
     except (OSError, ValueError, asyncssh.Error, TimeoutError) as error:
-        theirs = witness.read_host_key_types() if isinstance(error, _HANG_UPS) else []
-        if theirs and not set(theirs) & set(options["server_host_key_algs"]):
-            return explain_old_algorithms(host, "host key", ",".join(theirs))
+        if isinstance(error, _HANG_UPS) and witness.in_key_exchange:
+            theirs = await _find_old_key_types(host, tunnel, plan, options, within=within)
+            if theirs:
+                return explain_old_algorithms(host, "host key", ",".join(theirs))
         return explain_login_error(error, host, trust, witness.shown)
+
+
+async def _find_old_key_types(
+    host: Host,
+    tunnel: asyncssh.SSHClientConnection | None,
+    plan: LoginPlan | None,
+    options: Mapping[str, Any],
+    *,
+    within: float,
+) -> list[str]:
+    """Return the obsolete host key type of a server that hung up during the key exchange, if it has one.
+
+    A server that supports none of our types hangs up without saying why, so a second connection asks for the obsolete
+    ones. It trusts no key and therefore ends before authentication.
+    """
+    witness = LoginWitness(only_looks=True)
+    obsolete = [name for name in (*_OLD_TYPES, "ssh-dss") if name not in options["server_host_key_algs"]]
+    again = {**options, "client_factory": lambda: witness, "known_hosts": ([], [], [])}
+    again["server_host_key_algs"] = obsolete
+    with suppress(OSError, ValueError, asyncssh.Error):  # the caller reports the first error
+        if plan is not None and plan.command:
+            again["sock"] = await _start_proxy_command(plan.command)
+        async with asyncio.timeout(within):
+            (await asyncssh.connect(host.address, host.port, tunnel=tunnel, config=None, **again)).close()
+    return witness.read_host_key_types()
 
 
 async def _connect(

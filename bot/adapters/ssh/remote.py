@@ -47,8 +47,8 @@ _JITTER = 0.05
 _CLOSE_WITHIN = 2.0
 
 # What logins and channels cost in round trips, for `ProgramOutput.trips`: TCP, version and key exchange (2), service,
-# key offer and signature; then session, command and hello.
-_TRIPS_LOGIN = 6
+# authentication methods, key offer and signature; then session, command and hello.
+_TRIPS_LOGIN = 7
 _TRIPS_CHANNEL = 3
 
 _ROUTE = ("address", "port", "user", "sudo", "known_hosts", "key", "certificate", "agent", "jump", "ssh_args")

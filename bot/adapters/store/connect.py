@@ -5,14 +5,16 @@ read the same row and both write it. Here every writing transaction begins with 
 writers. A commit is on disk before it returns (WAL with synchronous=FULL; NORMAL may lose commits in a power cut).
 """
 
+import asyncio
 import sqlite3
-import time
 from collections.abc import Mapping
 from functools import partial
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote, unquote
+from weakref import WeakSet
 
+import aiosqlite
 from sqlalchemy import URL, Connection, event, func, make_url, select
 from sqlalchemy.engine.interfaces import DBAPIConnection
 from sqlalchemy.exc import ArgumentError, InvalidRequestError
@@ -20,7 +22,6 @@ from sqlalchemy.ext.asyncio import AsyncEngine, create_async_engine
 from sqlalchemy.pool import ConnectionPoolEntry
 
 from bot.adapters.store.silent_server import follow_connections
-from bot.adapters.store.sqlite_connection import READ, WRITE, connect_file
 from bot.adapters.store.state_dir import share_new_files
 from bot.core.errors import ConfigError
 
@@ -77,7 +78,8 @@ def connect_database(url: str) -> AsyncEngine:
             server = create_async_engine(parsed, pool_pre_ping=True, connect_args=limit)
             follow_connections(server)
             return server
-        engine = create_async_engine(parsed, connect_args={"async_creator_fn": connect_file})
+        # Without isolation_level=None the driver begins deferred transactions: two could read before either writes.
+        engine = create_async_engine(parsed, connect_args={"isolation_level": None, "factory": _ClosingConnection})
     except ArgumentError as error:  # without the original message: it may contain a password
         raise ConfigError(f"NETDIAG_STORE: not a database URL; write one, {_EXAMPLE}") from error
     except ModuleNotFoundError as error:
@@ -93,31 +95,52 @@ def connect_database(url: str) -> AsyncEngine:
     return engine
 
 
+class _ClosingConnection(sqlite3.Connection):
+    """A connection that closes its cursors when it is closed.
+
+    SQLite keeps the file and its locks until the last cursor is gone. After a cancelled query, the exception refers to
+    that cursor, and other writers would wait until it is garbage collected.
+    """
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self._cursors: WeakSet[sqlite3.Cursor] = WeakSet()
+
+    def cursor(self, *args: Any, **options: Any) -> Any:
+        cursor = super().cursor(*args, **options)
+        self._cursors.add(cursor)
+        return cursor
+
+    def close(self) -> None:
+        for cursor in self._cursors:
+            cursor.close()
+        self._cursors.clear()
+        super().close()
+
+
 def _prepare_connection(database: str | None, connection: DBAPIConnection, _: ConnectionPoolEntry) -> None:
-    def prepare(file: sqlite3.Connection) -> None:
-        # Else the driver begins transactions itself, as deferred ones: two of them could read before either writes.
-        file.isolation_level = None
+    async def prepare(driver: aiosqlite.Connection) -> None:
         with share_new_files(database):
-            file.execute(f"PRAGMA busy_timeout={BUSY_TIMEOUT}")
-            _enable_write_ahead_log(file)
-            file.execute("PRAGMA synchronous=FULL")
-            file.execute("PRAGMA foreign_keys=ON")
+            await driver.execute_fetchall(f"PRAGMA busy_timeout={BUSY_TIMEOUT}")
+            await _enable_write_ahead_log(driver)
+            await driver.execute_fetchall("PRAGMA synchronous=FULL")
+            await driver.execute_fetchall("PRAGMA foreign_keys=ON")
 
-    connection.run_async(lambda driver: driver.prepare(prepare))
+    connection.run_async(prepare)
 
 
-def _enable_write_ahead_log(connection: sqlite3.Connection) -> None:
+async def _enable_write_ahead_log(driver: aiosqlite.Connection) -> None:
     """Switch to the write-ahead log, and retry while other processes do the same: SQLite ignores its timeout here."""
     for _ in range(BUSY_TIMEOUT // _RETRY_DELAY):
         try:
-            connection.execute("PRAGMA journal_mode=WAL")
+            await driver.execute_fetchall("PRAGMA journal_mode=WAL")
         except sqlite3.OperationalError as error:
             if error.sqlite_errorcode != sqlite3.SQLITE_BUSY:
                 raise
-            time.sleep(_RETRY_DELAY / 1000)
+            await asyncio.sleep(_RETRY_DELAY / 1000)
         else:
             return
-    connection.execute("PRAGMA journal_mode=WAL")
+    await driver.execute_fetchall("PRAGMA journal_mode=WAL")
 
 
 def _begin_transaction(connection: Connection) -> None:
@@ -128,8 +151,7 @@ def _begin_transaction(connection: Connection) -> None:
         connection.exec_driver_sql("PRAGMA journal_mode=DELETE")
         connection.exec_driver_sql("BEGIN EXCLUSIVE")
         return
-    file: Any = connection.connection.driver_connection
-    file.begin(READ if options.get("netdiag_read") else WRITE)
+    connection.exec_driver_sql("BEGIN" if options.get("netdiag_read") else "BEGIN IMMEDIATE")
 
 
 def lock_schema(connection: Connection) -> None:

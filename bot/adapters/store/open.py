@@ -1,12 +1,10 @@
 """Opens a store, or creates it, and checks that this version of netdiag can use it."""
 
-import sqlite3
 import uuid
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Any
 
-from sqlalchemy import Connection, create_mock_engine, func, insert, inspect, select, text
+from sqlalchemy import Connection, func, insert, inspect, select, text
 from sqlalchemy.exc import DBAPIError, OperationalError, SQLAlchemyError
 from sqlalchemy.ext.asyncio import AsyncEngine
 
@@ -136,20 +134,8 @@ def read_meta(connection: Connection) -> dict[str, str]:
 
 
 def create_tables(connection: Connection) -> None:
-    """Create the tables in an empty database. An SQLite file has them after one step of its thread instead of 24."""
-    if connection.dialect.name != "sqlite":
-        metadata.create_all(connection, checkfirst=False)
-        return
-    statements: list[str] = []
-    listing = create_mock_engine(
-        connection.engine.url, lambda made, *_: statements.append(str(made.compile(dialect=connection.dialect)))
-    )
-    metadata.create_all(listing, checkfirst=False)
-    file: Any = connection.connection.dbapi_connection
-    try:
-        file.run_async(lambda driver: driver.run(lambda cursor: [cursor.execute(one) for one in statements]))
-    except sqlite3.Error as error:
-        raise OperationalError("CREATE TABLE", None, error) from error
+    """Create the tables in an empty database."""
+    metadata.create_all(connection, checkfirst=False)
 
 
 def _begin_store(connection: Connection) -> dict[str, str]:

@@ -92,12 +92,18 @@ def _run_scripts(connection: Connection, now: int) -> None:
     # Imported only for an upgrade: the import takes longer than a whole command.
     from alembic.config import Config  # noqa: PLC0415
     from alembic.runtime.environment import EnvironmentContext  # noqa: PLC0415
+    from alembic.runtime.migration import MigrationStep  # noqa: PLC0415
     from alembic.script import ScriptDirectory  # noqa: PLC0415
 
     scripts = ScriptDirectory(str(SCRIPTS))
     target = str(tables.SCHEMA)
     config = Config(attributes={"now": now})
-    environment = EnvironmentContext(config, scripts, fn=lambda now, _: scripts._upgrade_revs(target, now))
+
+    def list_steps(current: tuple[str, ...], _context: object) -> list[MigrationStep]:
+        newest_first = list(scripts.iterate_revisions(target, current, implicit_base=True))
+        return [MigrationStep.upgrade_from_script(scripts.revision_map, script) for script in reversed(newest_first)]
+
+    environment = EnvironmentContext(config, scripts, fn=list_steps)
     with environment:
         environment.configure(connection=connection)
         environment.run_migrations()

@@ -8,14 +8,13 @@ import zlib
 from collections.abc import Mapping, Sequence
 from dataclasses import fields, is_dataclass
 from datetime import datetime
-from functools import lru_cache
 from itertools import islice
 from typing import Any
 
 from pydantic import BaseModel
 
 from bot.core.hosts.host import Host, Inventory
-from bot.core.report.report import HostReport, ProbeCoverage
+from bot.core.report.report import HostReport
 from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.snapshot import ProbeOutcome, Snapshot
 from bot.engine.diagnosis.observe import add_inventory
@@ -27,7 +26,7 @@ LEVEL = 1
 def write_answer(seen: Snapshot, report: HostReport) -> bytes:
     """Write the visit to a host and its diagnosis, one JSON value a line. What the inventory says is left out."""
     visit, facts = _describe_visit(seen)
-    lines = (json.dumps(part, default=_open, separators=(",", ":")) for part in (visit, report.__dict__))
+    lines = (json.dumps(part, default=_open, separators=(",", ":")) for part in (visit, report))
     return zlib.compress("\n".join((*lines, *facts)).encode(), LEVEL)
 
 
@@ -40,7 +39,6 @@ def read_answer(
     except zlib.error as error:
         raise ValueError(str(error)) from None
     report = HostReport.model_validate_json(diagnosis)
-    report = report.model_copy(update={"coverage": _share(report.coverage)})
     told, lines = json.loads(visit), iter(facts)
     outcomes: dict[str, ProbeOutcome] = {}
     for name, found in told["outcomes"].items():
@@ -74,15 +72,9 @@ def _describe_visit(seen: Snapshot) -> tuple[Mapping[str, Any], Sequence[str]]:
 def _open(value: Any) -> Any:
     """What a value consists of, for JSON."""
     if isinstance(value, BaseModel):
-        return value.__dict__
+        return dict(value)
     if is_dataclass(value):
         return {field.name: getattr(value, field.name) for field in fields(value)}
     if isinstance(value, Mapping):
         return dict(value)
     raise TypeError(f"{type(value).__name__} cannot be written as JSON")
-
-
-@lru_cache(maxsize=1_000)
-def _share(coverage: tuple[ProbeCoverage, ...]) -> tuple[ProbeCoverage, ...]:
-    """The hosts of a fleet share these values, as where they are made: they would take most of a report."""
-    return coverage

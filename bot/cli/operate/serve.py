@@ -33,7 +33,6 @@ def serve(inventory: InventoryOption = None, playbooks: PlaybooksOption = None, 
     from bot.app import open_app  # noqa: PLC0415
     from bot.app.serve import run_bot  # noqa: PLC0415
     from bot.app.watchdog import report_life  # noqa: PLC0415
-    from bot.core.garbage import keep_for_good  # noqa: PLC0415
 
     chosen = command_settings(inventory=inventory, playbooks=playbooks, state=state)
     for key, why in chosen.unread.items():
@@ -64,7 +63,6 @@ def serve(inventory: InventoryOption = None, playbooks: PlaybooksOption = None, 
             life = tasks.create_task(report_life())  # from the start: the upgrade of a large store may take long
             async with open_app(chosen, service=True) as app:
                 app.files.begin()
-                keep_for_good()
                 await run_bot(app, stop=stop, ready=ready, reload=reload)
             life.cancel()
 

@@ -7,13 +7,12 @@ and number of an expression is an argument of it (`c1`, `c2`, …).
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import lru_cache
 from textwrap import indent
-from typing import Any, NamedTuple
+from typing import Any
 
 from bot.core.cel import operations, parser
 from bot.core.cel.functions import FUNCTIONS
 from bot.core.cel.labels import allow_missing_labels
 from bot.core.cel.operations import BINARY, OWN, UNARY
-from bot.core.cel.values import MAX_TEXT
 
 _JOINING = frozenset({"&&", "||", "exists", "all"})
 """What may have a value although a part of it has none."""
@@ -44,8 +43,6 @@ _NAMES = {
     "whole": operations.check_whole, "__builtins__": {},
 }  # fmt: skip
 """All names that the code uses, except for those that it sets itself."""
-_LONGEST_LETS = 100_000
-"""Characters of all `let` values together, which are written out where they are used. More of them are not worth it."""
 
 
 @lru_cache(maxsize=4096)
@@ -68,15 +65,6 @@ def _compile_code(code: str) -> Callable[..., Callable[..., Any]]:
     return made["make"]  # type: ignore[return-value]
 
 
-class Let(NamedTuple):
-    """A `let` value, and the names that it may use. `kept` is the dictionary of the code that keeps it, by `key`."""
-
-    source: str
-    scope: Mapping[str, Any]
-    kept: str
-    key: int
-
-
 class CodeWriter:
     """Writes the code of one function. Each fragment is one operand: a name, a call, or something in brackets."""
 
@@ -84,11 +72,9 @@ class CodeWriter:
         self._careful = careful
         self._given: dict[str, tuple[str, Any]] = {}
         """The arguments of the code with their names, by how Python writes them."""
-        self._scope: Mapping[str, str | Let] = {}
-        """The variables of loops, and `let` values. All other names are those of the evaluation."""
-        self._complete = False
-        """Whether all names that have a value are among the known ones."""
-        self._count = self._written = 0
+        self._scope: Mapping[str, str] = {}
+        """The variables of loops, with their names in the code. All other names are those of the evaluation."""
+        self._count = 0
 
     def compile(self, lines: str, *results: str) -> Callable[..., Any]:
         """The function that runs these lines. Raises RecursionError if they are too deep for Python.
@@ -129,29 +115,10 @@ class CodeWriter:
         return f"x{self._count}"
 
     def _write_name(self, name: str) -> str:
-        meant = self._scope.get(name)
-        if isinstance(meant, str):
-            return meant
-        if meant is None:
-            given = self._give(name)
-            return f"known[{given}]" if self._complete else f"(known[{given}] if {given} in known else world[{given}])"
-        if self._written > _LONGEST_LETS:
-            raise RecursionError("too many values use each other")
-        outer, self._scope = self._scope, meant.scope
-        code = self._write_value(parse_expression(meant.source))
-        self._scope = outer
-        if self.goes_through_items(code):  # others may ask for it in a loop of their own
-            kept, key = meant.kept, meant.key
-            code = f"({kept}[{key}] if {key} in {kept} else {kept}.setdefault({key}, {code}))"
-        self._written += len(code)
-        return code
-
-    def _write_value(self, node: parser.Node) -> str:
-        """A value that others use. It may not be larger than the library allows."""
-        code = self.write(node)
-        if _is_small(node):
-            return code
-        return f"{self._give(operations.limit_text if is_part(node) else operations.limit_size)}({code})"
+        if name in self._scope:
+            return self._scope[name]
+        given = self._give(name)
+        return f"(known[{given}] if {given} in known else world[{given}])"
 
     def _write_condition(self, node: parser.Node) -> str:
         """Something that must be true or false."""
@@ -259,18 +226,6 @@ def _list_texts(node: parser.Node) -> tuple[str, ...]:
 def _is_truth(node: parser.Node) -> bool:
     """Whether the value is true or false, if there is one."""
     return isinstance(node, parser.Call) and node.name in _TRUTHS
-
-
-def _is_small(node: parser.Node) -> bool:
-    """Whether the value, if there is one, is never too large for others to use."""
-    match node:
-        case parser.Literal(value):
-            return type(value) is int or (type(value) is str and len(value) <= MAX_TEXT)
-        case parser.Call("?:", (_, then, otherwise)):
-            return _is_small(then) and _is_small(otherwise)
-        case parser.Call("int" | "size" | "delta" | "counter"):
-            return True
-    return _is_truth(node)
 
 
 def is_part(node: parser.Node) -> bool:

@@ -8,16 +8,14 @@ beyond 64 bits.
 import operator
 import re
 from collections.abc import Callable, Iterable, Mapping
-from math import isfinite
 from typing import Any
 
 from cel_expr_python import cel
 
 from bot.core.cel.functions import FUNCTIONS, CelFunction
 from bot.core.cel.regex import search_text
-from bot.core.cel.values import MAX_TEXT, MAX_WEIGHT, check_plain_value
 from bot.core.cel.variables import NoValue, VariableValues
-from bot.core.visit.probe import NoEvidence, Unknown
+from bot.core.visit.probe import NoEvidence
 
 _WHOLE = 1 << 63
 _EXACT = 1 << 53
@@ -86,38 +84,9 @@ def every_item(items: Iterable[Any], holds: Callable[[Any], bool]) -> bool:
     return all(map(holds, items))
 
 
-def take_list(items: Any) -> Any:
-    """The items of a list."""
-    if type(items) is list:
-        return items
-    raise Undecided
-
-
-def take_pairs(items: Any) -> Any:
-    """The keys of a map with their values."""
-    if type(items) is dict:
-        return items.items()
-    raise Undecided
-
-
 def run_case(case: Callable[[], Any]) -> Any:
     """One side of `||` or `&&`, for `decide`."""
     return case()
-
-
-def limit_size(value: Any) -> Any:
-    """A value that others use, unless it is too large for that."""
-    kind = type(value)
-    if kind is int or (kind is float and isfinite(value)) or (kind is str and len(value) <= MAX_TEXT):
-        return value
-    if isinstance(check_plain_value(value, MAX_WEIGHT), Unknown):
-        raise Undecided
-    return value
-
-
-def limit_text(value: Any) -> Any:
-    """The same for a part of the facts, which is not copied: only a text may be too long."""
-    return value if type(value) is dict or type(value) is list else limit_size(value)
 
 
 def require_truth(value: Any) -> bool:

@@ -21,14 +21,14 @@ from bot.core.diagnosis.checks import (
 )
 from bot.core.diagnosis.kept_visit import KeptVisit
 from bot.core.diagnosis.kernel_settings import comparable_settings
-from bot.core.diagnosis.measures import choose_values, take_measure
+from bot.core.diagnosis.measures import take_measure
 from bot.core.diagnosis.run_index import RunIndex, index_visits
-from bot.core.diagnosis.screening import prepare_screening
 from bot.core.lean_model import share_equal
 from bot.core.playbook.params import bind_parameters
-from bot.core.playbook.playbook import FindingCheck, ManualStepRule, OfferRule, Playbook
+from bot.core.playbook.playbook import FindingCheck, ManualStepRule, OfferRule, Playbook, required_by_playbooks
 from bot.core.playbook.template import Template
 from bot.core.report.fingerprint import VOLATILE_KEYS
+from bot.core.report.measure import Measure
 from bot.core.report.report import (
     Finding,
     HostReport,
@@ -58,40 +58,34 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
     The report has no proposals: `Finding.offers` lists the actions that can be planned.
     """
     chosen = tuple(playbooks)
-    screening = prepare_screening(chosen)
-    bound = screening.bind(params)
     seen = PlainFacts.of(snapshot)
-    unsure, absent, rows = screening.run(seen, bound)
-    expecting = {playbook: seen.expected_by(playbook) for playbook in chosen if playbook.expects}
-    told = _EvaluatedChecks()
-    for number, (playbook, check) in enumerate(screening.checks):
-        if number in unsure:
-            here = expecting.get(playbook, seen)
-            told.add(playbook, check, evaluate_check(check, here, bound[playbook.name]))
-        elif number in absent:
-            told.absent[check.id] = sanitize_text(absent[number], 300)
-        else:
-            told.healthy.append(check.id)
-    taken = [
-        take_measure(rule, expecting.get(playbook, seen).world(bound[playbook.name]))
-        if number in unsure
-        else choose_values(rule, rows.get(number, ()))
-        for number, (playbook, rule) in enumerate(screening.measures, len(screening.checks))
-    ]
-    coverage = _list_coverage(screening.probes, snapshot, seen)
-    ordered = _sort_findings(_link_root_causes(told.findings, chosen))
+    results = _EvaluatedChecks()
+    measures: list[Measure] = []
+    unkept: dict[str, int] = {}
+    for playbook in chosen:
+        here, bound = seen.expected_by(playbook), bind_parameters(playbook, params)
+        for check in playbook.checks:
+            if not check.across:
+                results.add(playbook, check, evaluate_check(check, here, bound))
+        for rule in playbook.measures:
+            values, left_out = take_measure(rule, here.world(bound))
+            measures += values
+            if left_out:
+                unkept[rule.id] = left_out
+    coverage = _list_coverage(required_by_playbooks(chosen), snapshot, seen)
+    ordered = _sort_findings(_link_root_causes(results.findings, chosen))
     return HostReport(
         host=snapshot.host,
-        status=_overall_status(ordered, told.undecided, coverage, chosen),
+        status=_overall_status(ordered, results.undecided, coverage, chosen),
         findings=tuple(ordered),
         coverage=coverage,
-        undecided=tuple(told.undecided),
-        healthy=tuple(told.healthy),
-        not_applicable=tuple(told.absent),
-        inapplicable=told.absent,
-        idle=_find_idle_playbooks(chosen, told.absent),
-        measures=tuple(measure for measures, _ in taken for measure in measures),
-        unkept={rule.id: more for (_, rule), (_, more) in zip(screening.measures, taken, strict=True) if more},
+        undecided=tuple(results.undecided),
+        healthy=tuple(results.healthy),
+        not_applicable=tuple(results.absent),
+        inapplicable=results.absent,
+        idle=_find_idle_playbooks(chosen, results.absent),
+        measures=tuple(measures),
+        unkept=unkept,
         settings=_read_kernel_settings(seen),
         not_root=snapshot.not_root,
         seconds=snapshot.seconds,
@@ -113,36 +107,35 @@ def add_cross_host_findings(
         return report
     index = run if isinstance(run, RunIndex) else index_visits(chosen, run, params)
     here = here.unpack()
-    told = _EvaluatedChecks()
+    results = _EvaluatedChecks()
     for playbook, across in _list_across(chosen):
         bound = bind_parameters(playbook, params)
         for check in across:
-            told.add(playbook, check, evaluate_across_hosts(check, here.expected_by(playbook), index, bound))
+            results.add(playbook, check, evaluate_across_hosts(check, here.expected_by(playbook), index, bound))
     findings = [finding.model_copy(update={"explained_by": None}) for finding in report.findings]
-    ordered = _sort_findings(_link_root_causes([*findings, *told.findings], chosen))
+    ordered = _sort_findings(_link_root_causes([*findings, *results.findings], chosen))
     alone = index.is_alone(here)
     # what its group does not know either
     unread = {f"{part.probe}: {part.reason}" for part in report.coverage if part.reason}
     groups = ",".join(sorted(here.groups)) if alone else ""
-    inapplicable = {**report.inapplicable, **told.absent}
+    inapplicable = {**report.inapplicable, **results.absent}
     undecided = (
         *report.undecided,
-        *(part.model_copy(update={"ask": "" if part.reason in unread else groups}) for part in told.undecided),
+        *(part.model_copy(update={"ask": "" if part.reason in unread else groups}) for part in results.undecided),
     )
     return report.model_copy(
         update={
             "status": _overall_status(ordered, undecided, report.coverage, chosen),
             "findings": tuple(ordered),
             "undecided": undecided,
-            "healthy": share_equal((*report.healthy, *told.healthy)),
-            "not_applicable": share_equal((*report.not_applicable, *told.absent)),
+            "healthy": share_equal((*report.healthy, *results.healthy)),
+            "not_applicable": share_equal((*report.not_applicable, *results.absent)),
             "inapplicable": share_equal(inapplicable),
             "idle": share_equal(_find_idle_playbooks(chosen, inapplicable)),
         }
     )
 
 
-@lru_cache(maxsize=16)
 def _list_across(playbooks: tuple[Playbook, ...]) -> Sequence[tuple[Playbook, Sequence[FindingCheck]]]:
     """The checks that look at other hosts, by playbook."""
     every = ((book, [check for check in book.checks if check.across]) for book in playbooks)
@@ -151,12 +144,6 @@ def _list_across(playbooks: tuple[Playbook, ...]) -> Sequence[tuple[Playbook, Se
 
 def _find_idle_playbooks(playbooks: tuple[Playbook, ...], inapplicable: Mapping[str, str]) -> Mapping[str, str]:
     """The playbooks of which no check applies, each with the reasons."""
-    return _explain_idle_playbooks(playbooks, tuple(inapplicable.items()))
-
-
-@lru_cache(maxsize=100)
-def _explain_idle_playbooks(playbooks: tuple[Playbook, ...], reasons: tuple[tuple[str, str], ...]) -> Mapping[str, str]:
-    inapplicable = dict(reasons)  # the same on most hosts of a fleet
     return {
         book.name: "; ".join(dict.fromkeys(inapplicable[check.id] for check in book.checks))
         for book in playbooks
@@ -316,7 +303,7 @@ def _explain_coverage(probe: str, snapshot: Snapshot) -> ProbeCoverage:
 def _cover_probe(
     probe: str, state: str = "ok", reason: str | None = None, unseen: tuple[str, ...] = ()
 ) -> ProbeCoverage:
-    """The hosts of a fleet share these values: nearly all are the same, and they would take most of a report."""
+    """Cached so that hosts share these values: separate copies would take most of a report's memory."""
     return ProbeCoverage(probe=probe, state=state, reason=reason, unseen=unseen)
 
 
@@ -349,7 +336,7 @@ def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]
     """Give each symptom the fingerprint of its root cause: a cause that no other finding explains."""
     if not findings:
         return findings
-    causes = _list_explained(tuple(playbooks))
+    causes = {(book.name, check.id): check.explains for book in playbooks for check in book.checks}
     by_place: dict[tuple[str, str | None], list[Finding]] = {}
     for cause in sorted(findings, key=lambda cause: _ORDER[cause.severity]):
         for symptom in causes[cause.playbook, cause.id]:
@@ -377,12 +364,6 @@ def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]
         else finding
         for finding in findings
     ]
-
-
-@lru_cache(maxsize=16)
-def _list_explained(playbooks: Sequence[Playbook]) -> Mapping[tuple[str, str], Sequence[str]]:
-    """What each check explains, by playbook and id."""
-    return {(book.name, check.id): check.explains for book in playbooks for check in book.checks}
 
 
 def _namespace_of(finding: Finding) -> str | None:

@@ -6,7 +6,6 @@ server, the one nearest to its limit counts, or else the one with the largest va
 
 import math
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import lru_cache
 from typing import Any
 
 from bot.core.cel.variables import VariableValues
@@ -44,13 +43,10 @@ def choose_values(rule: MeasureRule, rows: Iterable[Sequence[Any]]) -> tuple[tup
 def _make_measure(rule: MeasureRule, value: Any, limit: Any, *parts: Any) -> Measure | None:
     """The measure of one item, or None if its value or scope is not known."""
     number, most = _finite_number(value), _finite_number(limit)
-    try:
-        scope = _name_scope(rule, *parts)
-    except TypeError:  # there is a list in it
-        scope = _name_scope.__wrapped__(rule, *parts)
+    scope = _name_scope(rule, *parts)
     if number is None or scope is None:
         return None
-    return Measure.model_construct(
+    return Measure(
         id=rule.id,
         playbook=rule.playbook,
         title=rule.title,
@@ -64,12 +60,9 @@ def _make_measure(rule: MeasureRule, value: Any, limit: Any, *parts: Any) -> Mea
     )
 
 
-@lru_cache(maxsize=1_000, typed=True)
 def _name_scope(rule: MeasureRule, *parts: Any) -> Mapping[str, Any] | None:
     """The scope without empty values: a listener whose process is unknown is identified by its address. None if a part
     is not known.
-
-    The hosts of a fleet share it: nearly all have the same.
     """
     if any(part is None or isinstance(part, Unknown) for part in parts):
         return None

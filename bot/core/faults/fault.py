@@ -9,9 +9,9 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Annotated
 
-from pydantic import ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, Field
 
-from bot.core.lean_model import SHARED, LeanModel, share_nothing
+from bot.core.lean_model import SHARED, share_nothing
 from bot.core.report.report import Severity
 
 HOST_UNREAD = "host-unread"
@@ -37,7 +37,7 @@ ENDED_STAGES = frozenset({FaultStage.RESOLVED, FaultStage.LEFT})
 """The stages of a fault that has ended."""
 
 
-class Notified(LeanModel):
+class Notified(BaseModel):
     """The last notification about a fault in one channel: the stage and severity then, and the time (UTC)."""
 
     model_config = ConfigDict(frozen=True, defer_build=True, extra="forbid")
@@ -50,7 +50,7 @@ class Notified(LeanModel):
     """The run whose digest notified the channel. "" for answers to people and for entries of older versions."""
 
 
-class Fault(LeanModel):
+class Fault(BaseModel):
     """One fault of one host over time. Times are timezone-aware UTC.
 
     Unreadable hosts and unknown checks are faults too (`HOST_UNREAD`, `CHECKS_UNKNOWN`), so they are confirmed,

@@ -2,22 +2,16 @@
 
 from collections.abc import Mapping
 from enum import StrEnum
-from functools import lru_cache
 from types import MappingProxyType
 from typing import Annotated, Any
 
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, PlainSerializer
 
-from bot.core.lean_model import share_equal, share_field_names, share_nothing
+from bot.core.lean_model import share_equal, share_nothing
 
 
 def _freeze_mapping(value: Mapping[str, Any]) -> Mapping[str, Any]:
     return MappingProxyType(share_equal(dict(value)))
-
-
-@lru_cache(maxsize=100)
-def _share_set(names: frozenset[str]) -> set[str]:
-    return set(names)  # never changed: a copy of a model gets a set of its own
 
 
 class Transport(StrEnum):
@@ -61,11 +55,6 @@ class Host(BaseModel):
     """What is expected of this host, beside what is expected of all (`Inventory.expect`)."""
     expect_at: Mapping[str, str] = Field(default_factory=share_nothing, exclude=True)
     """The file and line of each key of `expect`."""
-
-    def model_post_init(self, _context: Any, /) -> None:
-        """Share what most hosts of a large inventory have in common."""
-        share_field_names(self)
-        object.__setattr__(self, "__pydantic_fields_set__", _share_set(frozenset(self.model_fields_set)))
 
     def says(self, setting: str) -> bool:
         """Whether the inventory gives this setting. If not, the configuration of `ssh` may have a value for it."""

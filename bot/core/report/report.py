@@ -7,10 +7,10 @@ from collections.abc import Mapping
 from enum import StrEnum
 from typing import Annotated, Any
 
-from pydantic import ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, Field
 
 from bot.core.hosts.host import HostFailure
-from bot.core.lean_model import SHARED, SHARED_KEYS, LeanModel, share_nothing
+from bot.core.lean_model import SHARED, share_nothing
 from bot.core.report.measure import Measure
 
 
@@ -43,7 +43,7 @@ class Risk(StrEnum):
     HIGH = "high"
 
 
-class _Value(LeanModel):
+class _Value(BaseModel):
     model_config = ConfigDict(frozen=True, defer_build=True, extra="forbid", populate_by_name=True)
 
 
@@ -102,7 +102,7 @@ class Finding(_Value):
     scope: Annotated[Mapping[str, Any], SHARED]
     summary: str
     cause: str
-    evidence: Annotated[Mapping[str, Any], SHARED_KEYS]
+    evidence: Mapping[str, Any]
     fingerprint: str
     explained_by: str | None = None
     """The fingerprint of the finding that is the root cause of this one, if there is one."""

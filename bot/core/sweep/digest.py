@@ -8,10 +8,10 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Annotated, Any
 
-from pydantic import ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, Field
 
 from bot.core.faults.fault import Notified
-from bot.core.lean_model import SHARED, LeanModel
+from bot.core.lean_model import SHARED
 from bot.core.report.report import Severity, Status
 from bot.core.trends.outlook import MovedMeasure
 
@@ -33,7 +33,7 @@ class NewsKind(StrEnum):
     """Its host was removed from the inventory."""
 
 
-class _DigestValue(LeanModel):
+class _DigestValue(BaseModel):
     model_config = ConfigDict(frozen=True, defer_build=True, extra="forbid", populate_by_name=True)
 
 

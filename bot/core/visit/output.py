@@ -59,7 +59,7 @@ def split_sections(
 
     `asked` is the start and end of the visit by the bot's clock, in Unix seconds.
     """
-    known = _list_sections(tuple(probes))
+    known = _list_sections(probes)
     found: dict[_Title, _Section] = {}
     ended = False
     opened = closed = b""
@@ -87,9 +87,8 @@ def split_sections(
     return VisitOutput(readings, ended, plain=keep_one_line_per_break(text) is text)
 
 
-@lru_cache(maxsize=64)
-def _list_sections(probes: tuple[Probe[Any], ...]) -> Mapping[_Title, tuple[Probe[Any], int]]:
-    """The probe and the sample of each section. They are the same for all hosts of a run."""
+def _list_sections(probes: Sequence[Probe[Any]]) -> Mapping[_Title, tuple[Probe[Any], int]]:
+    """The probe and the sample of each section."""
     return {(probe.name.encode(), b"%d" % n): (probe, n) for probe in probes for n in sample_numbers(probe)}
 
 

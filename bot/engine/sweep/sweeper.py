@@ -11,7 +11,6 @@ from dataclasses import dataclass, field, replace
 
 import structlog
 
-from bot.core.garbage import pause_garbage_collection
 from bot.core.hosts.host import Host, Inventory
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
@@ -174,8 +173,7 @@ class Sweeper:
         failures = 0
         while True:
             try:
-                with pause_garbage_collection():
-                    return await self.judge.judged(sweep, fire, task, hosts, seen)
+                return await self.judge.judged(sweep, fire, task, hosts, seen)
             except JournalDown as error:
                 why, failures = str(error), failures + 1
             log.warning("sweep.not.stored", sweep=sweep.name, due=format_timestamp(fire.due), fault=why)

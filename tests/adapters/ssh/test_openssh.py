@@ -11,8 +11,6 @@ from pathlib import Path
 
 import asyncssh
 import pytest
-from asyncssh.crypto import cipher
-from asyncssh.packet import SSHPacketLogger
 
 from bot.adapters.ssh import login, login_failure, remote
 from bot.core.hosts.host import FailureCause, Host, HostFailure
@@ -220,22 +218,6 @@ async def test_a_connection_is_watched_closely_only_while_a_long_program_runs(
     result = out(await shell.run(host, "echo begun; sleep 30", deadline=0.5, max_bytes=SMALL))
     assert (result.stdout, result.status, result.timed_out) == (b"begun\n", None, True)
     assert 0.5 <= time.monotonic() - begun < 10, "its deadline came after the moment without timers"
-
-
-async def test_packets_that_arrive_together_cost_asyncssh_one_cipher_and_no_description(
-    server: Sshd, shells: Shells, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    described: list[object] = []
-    monkeypatch.setattr(SSHPacketLogger, "_log_packet", lambda *packet: described.append(packet))
-    host, size = server.host(), 400_000
-    shell = shells(host)
-    await shell.run(host, "true", deadline=20, max_bytes=SMALL)
-    cipher.AESGCM.cache_clear()  # type: ignore[attr-defined]
-    result = out(await shell.run(host, f"head -c {size} /dev/zero", deadline=20, max_bytes=size))
-    assert (result.stdout, result.status) == (bytes(size), 0)
-    made = cipher.AESGCM.cache_info()  # type: ignore[attr-defined]
-    assert made.hits > 4 * made.misses > 0
-    assert not described
 
 
 async def test_a_connection_cut_in_the_middle_is_unknown_and_the_program_is_not_sent_again(

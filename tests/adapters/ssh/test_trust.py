@@ -190,7 +190,8 @@ async def test_a_user_certificate_opens_a_host_that_knows_only_the_authority(
         host = running.host(key=str(tmp_path / "me"), certificate=str(certificate) if where == "elsewhere" else None)
         shell = shells(host)
         assert isinstance(await shell.run(host, "true", deadline=20, max_bytes=1000), ProgramOutput)
-        (ends,) = [end for _, end in shell.certificates().values()]
+        ((starts, ends),) = shell.certificates().values()
+        assert 0 < time() - starts < 300  # ssh-keygen backdates it by up to two minutes
         assert 0 < ends - time() <= 300
         certificate.unlink()
         assert not await answers(shells, host)

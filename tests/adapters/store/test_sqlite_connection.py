@@ -1,10 +1,12 @@
-"""Statements on an SQLite file return all rows, and a writer that was broken off keeps nobody out."""
+"""Statements on an SQLite file return all rows, and a cancelled writer releases its lock."""
 
 import asyncio
 import sqlite3
+import time
 from collections.abc import AsyncIterator
 from contextlib import closing, suppress
 from contextvars import Context
+from itertools import count
 from pathlib import Path
 
 import pytest
@@ -14,7 +16,6 @@ from sqlalchemy.ext.asyncio import AsyncEngine
 
 from bot.adapters.store import connect
 from bot.adapters.store.connect import READ_OPTIONS, connect_database, sqlite_url
-from bot.adapters.store.sqlite_connection import ROWS_AT_ONCE
 from bot.adapters.store.write_lock import WritingTurn
 from bot.engine.right_of_way import go_first
 
@@ -30,7 +31,7 @@ async def engine(tmp_path: Path) -> AsyncIterator[AsyncEngine]:
     await engine.dispose()
 
 
-@pytest.mark.parametrize("most", [1, ROWS_AT_ONCE, ROWS_AT_ONCE + 1, 5 * ROWS_AT_ONCE])
+@pytest.mark.parametrize("most", [1, 1_000])
 async def test_a_query_has_all_rows_at_once_or_in_parts(engine: AsyncEngine, most: int) -> None:
     async with engine.execution_options(**READ_OPTIONS).begin() as connection:
         whole = (await connection.execute(COUNT, {"most": most})).scalars().all()
@@ -51,44 +52,60 @@ async def test_readers_see_one_state_while_others_write(engine: AsyncEngine) -> 
         assert (await reading.execute(count)).scalar_one() == 1
 
 
-async def test_what_follows_a_statement_that_was_locked_out_is_still_one_transaction(
+async def test_a_writer_takes_the_lock_before_its_first_statement(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(connect, "BUSY_TIMEOUT", 0)
-    engine, insert = connect_database(sqlite_url(tmp_path / "busy.db")), text("INSERT INTO kept VALUES (1)")
+    engine = connect_database(sqlite_url(tmp_path / "busy.db"))
     async with engine.begin() as connection:
         await connection.execute(text("CREATE TABLE kept (value)"))
-    with closing(sqlite3.connect(tmp_path / "busy.db", isolation_level=None)) as other, suppress(ZeroDivisionError):
+    with closing(sqlite3.connect(tmp_path / "busy.db", isolation_level=None)) as other:
         other.execute("BEGIN IMMEDIATE")
+        with pytest.raises(OperationalError, match="database is locked"):
+            async with engine.begin():
+                pytest.fail("two writers at once")
+    with suppress(ZeroDivisionError):
         async with engine.begin() as connection:
-            with pytest.raises(OperationalError, match="database is locked"):
-                await connection.execute(insert)
-            other.execute("ROLLBACK")
-            await connection.execute(insert)
+            await connection.execute(text("INSERT INTO kept VALUES (1)"))
             raise ZeroDivisionError
     async with engine.begin() as connection:
         assert (await connection.execute(text("SELECT count(*) FROM kept"))).scalar_one() == 0
     await engine.dispose()
 
 
-async def test_a_transaction_that_is_broken_off_stores_all_or_nothing_and_locks_nobody_out(
-    engine: AsyncEngine,
-) -> None:
-    async def write() -> None:
-        async with engine.begin() as connection:
-            await connection.execute(text("INSERT INTO kept VALUES (1)"))
-            await connection.execute(text("INSERT INTO kept VALUES (1)"))
+async def test_commits_are_durable_and_foreign_keys_are_enforced(engine: AsyncEngine) -> None:
+    expected = {"journal_mode": "wal", "synchronous": 2, "foreign_keys": 1, "busy_timeout": connect.BUSY_TIMEOUT}
+    async with engine.begin() as connection:
+        assert {name: await connection.scalar(text(f"PRAGMA {name}")) for name in expected} == expected
 
-    for turns in range(0, 200, 5):
+
+async def test_a_cancelled_transaction_stores_all_or_nothing_and_releases_its_lock(engine: AsyncEngine) -> None:
+    errors: list[BaseException] = []
+
+    async def write() -> None:
+        try:
+            async with engine.begin() as connection:
+                await connection.execute(text("INSERT INTO kept VALUES (1)"))
+                await connection.execute(COUNT, {"most": 5})
+                await connection.execute(text("INSERT INTO kept VALUES (1)"))
+        except asyncio.CancelledError as error:
+            errors.append(error)  # its traceback keeps the cursor alive
+            raise
+
+    for steps in count():
         async with asyncio.TaskGroup() as tasks:
-            broken = tasks.create_task(write())
-            for _ in range(turns):
+            writer = tasks.create_task(write())
+            for _ in range(steps):
                 await asyncio.sleep(0)
-            broken.cancel()
+                time.sleep(0.001)  # noqa: ASYNC251 - lets the driver's thread finish exactly one step
+            writer.cancel()
         async with asyncio.timeout(10), engine.begin() as connection:
             kept = (await connection.execute(text("SELECT count(*) FROM kept"))).scalar_one()
-            assert kept in ({0, 2} if broken.cancelled() else {2})
+            assert kept in ({0, 2} if writer.cancelled() else {2})
             await connection.execute(text("DELETE FROM kept"))
+        if not writer.cancelled():
+            break
+    assert errors
 
 
 async def test_of_the_writers_who_wait_those_go_first_whom_people_wait_for() -> None:

@@ -8,7 +8,6 @@ from bot.adapters.files.inventory import netdiag
 from bot.adapters.files.inventory.ansible_config import find_config, list_usual_inventories
 from bot.adapters.files.inventory.draft import InventoryDraft, build_inventory
 from bot.adapters.files.inventory.sources import FILES, MAX_BYTES, Kind, SourceFile, find_files, split_paths
-from bot.core.garbage import pause_garbage_collection
 from bot.core.hosts.host import Inventory
 
 __all__ = ["FILES", "MAX_BYTES", "USUAL_FOLDER", "has_inventory", "load_inventory", "locate_inventory"]
@@ -17,7 +16,6 @@ USUAL_FOLDER = Path("inventory")
 """Where the inventory is looked for if nobody names one."""
 
 
-@pause_garbage_collection()
 def load_inventory(directory: Path, own: Path | None = None, *, lenient: bool = False) -> Inventory:
     """Read an inventory: a file or a folder of any name, or several, separated by commas.
 

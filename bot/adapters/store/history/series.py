@@ -12,7 +12,6 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from bot.adapters.store.history import tables
 from bot.adapters.store.history.rows import split_items, upsert_rows
 from bot.adapters.store.times import from_microseconds, to_microseconds
-from bot.core.garbage import pause_garbage_collection
 from bot.core.report.report import HostReport
 from bot.core.trends.history import Point
 from bot.core.trends.retention import DAY, HOUR, visit_points
@@ -48,8 +47,7 @@ async def read_series(
     asked: ColumnElement[bool] = tables.series.c.host.in_(hosts)
     if key is not None:
         asked &= tables.series.c.key == key
-    with pause_garbage_collection():
-        return await _fetch_series(connection, asked, since)
+    return await _fetch_series(connection, asked, since)
 
 
 async def read_some_series(
@@ -61,8 +59,7 @@ async def read_some_series(
     for some in split_items(hosts):
         ids = await _fetch_series_ids(connection, set(some), keys)
         asked = tables.series.c.id.in_([number for place, number in ids.items() if place in wanted])
-        with pause_garbage_collection():
-            found |= await _fetch_series(connection, asked, since)
+        found |= await _fetch_series(connection, asked, since)
     return found
 
 

@@ -1,0 +1,57 @@
+"""Retired optimisations still work for programs that were written for 0.2.0."""
+
+import gc
+from importlib import import_module
+from pathlib import Path
+
+import pytest
+from sqlalchemy import text
+from sqlalchemy.ext.asyncio import create_async_engine
+
+from bot.core.diagnosis.checks import PlainFacts
+from tests.fakes import doctor
+
+pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
+
+
+def test_a_remembered_parser_returns_its_result() -> None:
+    assert import_module("bot.probes._text").remember(int, most=4)("ff", 16) == 255
+
+
+def test_a_parser_accepts_printed_text_and_all_known() -> None:
+    old = import_module("bot.core.visit.probe")
+    facts = import_module("bot.probes.rp_filter").parse([old.PrintedText("in 1\nall/rp_filter:1\n")], old.AllKnown())
+    assert list(facts.namespaces) == ["1"]
+
+
+def test_screening_leaves_every_check_to_its_caller() -> None:
+    book = doctor.playbook("- {id: full, when: queues.rows.size() > 0, severity: warning, say: full}")
+    screening = import_module("bot.core.diagnosis.screening").prepare_screening((book,))
+    assert [check.id for _, check in screening.checks] == ["full"]
+    assert screening.run(PlainFacts("web-1", {}), screening.bind({})) == ({0}, {}, {})
+
+
+def test_the_garbage_collector_stays_on() -> None:
+    with import_module("bot.core.garbage").pause_garbage_collection():
+        assert gc.isenabled()
+
+
+def test_a_lazy_mapping_loads_once_on_first_access() -> None:
+    versions = [{"a": 2}, {"a": 1}]
+    lazy = import_module("bot.core.lazy_mapping").LazyMapping(load=versions.pop)
+    assert len(versions) == 2
+    assert (lazy["a"], dict(lazy)) == (1, {"a": 1})
+
+
+async def test_a_file_connection_serves_sqlalchemy(tmp_path: Path) -> None:
+    old = import_module("bot.adapters.store.sqlite_connection")
+    options = {"async_creator_fn": old.connect_file, "isolation_level": None}
+    engine = create_async_engine(f"sqlite+aiosqlite:///{tmp_path}/file.db", connect_args=options)
+    async with engine.connect() as connection:
+        await connection.execute(text("CREATE TABLE kept (value)"))
+        await connection.execute(text("INSERT INTO kept VALUES (:value)"), [{"value": 1}, {"value": 2}])
+        (await connection.get_raw_connection()).driver_connection.begin(old.WRITE)
+        await connection.execute(text("DELETE FROM kept"))
+        await connection.rollback()
+        assert (await connection.scalars(text("SELECT value FROM kept"))).all() == [1, 2]
+    await engine.dispose()
