@@ -1,6 +1,6 @@
 """Lists the public names of a checkout with their parameters: what later releases keep importable.
 
-    python -m tests.compat.public_names CHECKOUT > tests/compat/released-0.1.0.txt
+    python -m tests.compat.public_names CHECKOUT > tests/compat/released-VERSION.txt
 
 A module, and below it its names with their parameters. `Class.member` stands for methods and fields; `=` marks
 a parameter with a default, `*` one that is given by name only. The source is read, not imported: an old release need
@@ -8,6 +8,7 @@ not be installed.
 """
 
 import ast
+import re
 import sys
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -47,8 +48,23 @@ def reexported(module: ast.Module) -> Iterator[str]:
                 yield from (name for name in ast.literal_eval(names) if name in imported)
 
 
+def list_api(checkout: Path) -> Iterator[str]:
+    """What `bot.api` exports, with the members and parameters from the modules that define it."""
+    api = ast.parse((checkout / "bot" / "api.py").read_text("utf-8"))
+    exported = set(reexported(api))
+    for node in ast.walk(api):
+        if isinstance(node, ast.ImportFrom) and (names := exported & {alias.name for alias in node.names}):
+            path = checkout.joinpath(*str(node.module).split("."))
+            source = (path / "__init__.py" if path.is_dir() else path.with_suffix(".py")).read_text("utf-8")
+            yield from (name for name in public_names(ast.parse(source).body) if re.split(r"[.(]", name)[0] in names)
+
+
 def list_names(checkout: Path) -> Iterator[str]:
-    """The lines of the list."""
+    """The lines of the list. A release that has `bot.api` promises only that module."""
+    if (checkout / "bot" / "api.py").exists():
+        yield "bot.api"
+        yield from (f"  {name}" for name in list_api(checkout))
+        return
     for file in sorted((checkout / "bot").rglob("*.py")):
         module = ast.parse(file.read_text("utf-8"))
         yield ".".join(file.relative_to(checkout).with_suffix("").parts).removesuffix(".__init__")

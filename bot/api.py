@@ -1,0 +1,137 @@
+"""The Python API: what plugins and scripts import. `docs/python-api.md` is its reference.
+
+Exporting a name here promises it for good. The application and the command line are imported on first use, so that a
+plugin does not slow down the start of every command.
+"""
+
+from importlib import import_module
+from typing import TYPE_CHECKING, Any
+
+from bot.actions._common import check_same_process, enter_namespace, require_facts, require_facts_of_namespace
+from bot.core.change.action import Action, Params, Refused
+from bot.core.change.change import CompareMode, HostCheck, Plan, Undo
+from bot.core.change.guide import Guide, Target
+from bot.core.errors import ConfigError, NetdiagError, RequestError
+from bot.core.hosts.host import Host, HostFailure, Inventory
+from bot.core.hosts.selector import select_hosts
+from bot.core.report.report import Finding, HostReport, Proposal, Report, Risk, Severity, Status
+from bot.core.report.request import RunProgress, RunRequest
+from bot.core.visit.probe import (
+    NONE,
+    Cost,
+    Facts,
+    Gather,
+    JoinedFacts,
+    NoEvidence,
+    NotApplicable,
+    ParseError,
+    PartialFacts,
+    Probe,
+    Reading,
+    Sampling,
+    Scope,
+    Unknown,
+)
+from bot.core.visit.snapshot import Snapshot
+from bot.probes._text import (
+    BARRED,
+    explain_barred,
+    get_known_facts,
+    measure_seconds,
+    parse_number,
+    require_evidence,
+    require_tools,
+    split_barred,
+)
+
+if TYPE_CHECKING:
+    from bot.app.this_machine import terminal_actor
+    from bot.app.wiring import App, open_app
+    from bot.cli import cli
+    from bot.cli.options import InventoryOption, command_settings, run_coroutine
+    from bot.cli.terminal import print_line
+    from bot.settings import Settings, load_settings
+
+_ON_FIRST_USE = {
+    "terminal_actor": "bot.app.this_machine",
+    "App": "bot.app.wiring",
+    "open_app": "bot.app.wiring",
+    "cli": "bot.cli",
+    "InventoryOption": "bot.cli.options",
+    "command_settings": "bot.cli.options",
+    "run_coroutine": "bot.cli.options",
+    "print_line": "bot.cli.terminal",
+    "Settings": "bot.settings",
+    "load_settings": "bot.settings",
+}
+
+__all__ = [
+    "BARRED",
+    "NONE",
+    "Action",
+    "App",
+    "CompareMode",
+    "ConfigError",
+    "Cost",
+    "Facts",
+    "Finding",
+    "Gather",
+    "Guide",
+    "Host",
+    "HostCheck",
+    "HostFailure",
+    "HostReport",
+    "Inventory",
+    "InventoryOption",
+    "JoinedFacts",
+    "NetdiagError",
+    "NoEvidence",
+    "NotApplicable",
+    "Params",
+    "ParseError",
+    "PartialFacts",
+    "Plan",
+    "Probe",
+    "Proposal",
+    "Reading",
+    "Refused",
+    "Report",
+    "RequestError",
+    "Risk",
+    "RunProgress",
+    "RunRequest",
+    "Sampling",
+    "Scope",
+    "Settings",
+    "Severity",
+    "Snapshot",
+    "Status",
+    "Target",
+    "Undo",
+    "Unknown",
+    "check_same_process",
+    "cli",
+    "command_settings",
+    "enter_namespace",
+    "explain_barred",
+    "get_known_facts",
+    "load_settings",
+    "measure_seconds",
+    "open_app",
+    "parse_number",
+    "print_line",
+    "require_evidence",
+    "require_facts",
+    "require_facts_of_namespace",
+    "require_tools",
+    "run_coroutine",
+    "select_hosts",
+    "split_barred",
+    "terminal_actor",
+]
+
+
+def __getattr__(name: str) -> Any:
+    if name not in _ON_FIRST_USE:
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    return getattr(import_module(_ON_FIRST_USE[name]), name)

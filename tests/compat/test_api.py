@@ -1,0 +1,42 @@
+"""`bot.api` exports what its reference page lists, and is all that the examples of the manual need."""
+
+import re
+from pathlib import Path
+
+from bot import api
+from tests.compat.public_names import list_names
+from tests.compat.test_programs import run_python
+from tests.test_development import EXAMPLES, ROOT
+
+PAGE = (ROOT / "docs" / "python-api.md").read_text("utf-8")
+
+
+def test_the_page_lists_exactly_the_exported_names_and_each_exists() -> None:
+    listed = [name for cell in re.findall(r"^\| (`[^|]*)\|", PAGE, re.MULTILINE) for name in re.findall(r"\w+", cell)]
+    assert sorted(listed) == sorted(api.__all__)
+    assert [name for name in api.__all__ if not hasattr(api, name)] == []
+
+
+def test_the_examples_of_the_guide_import_only_the_api_and_each_other() -> None:
+    imported = {module for text in EXAMPLES.values() for module in re.findall(r"(?:from|import) (bot\S*)", text)}
+    assert imported - {name.removesuffix(".py").replace("/", ".") for name in EXAMPLES} == {"bot.api"}
+
+
+def test_the_script_of_the_page_prints_findings(tmp_path: Path) -> None:
+    (script,) = re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)
+    (tmp_path / "netdiag.toml").write_text('inventory = "."\nstate = "state"\n')
+    done = run_python("0.2.0", tmp_path, "-c", script, "web-1")
+    assert "web-1 warning rp-filter-drops" in done.stdout.splitlines(), done.stderr
+
+
+def test_a_plugin_loads_neither_the_application_nor_the_command_line(tmp_path: Path) -> None:
+    program = "import sys, bot.api; print(*{'bot.app', 'bot.cli', 'bot.engine'} & sys.modules.keys())"
+    done = run_python("0.2.0", tmp_path, "-B", "-c", program)
+    assert (done.returncode, done.stdout) == (0, "\n"), done.stderr
+
+
+def test_the_list_of_the_next_release_has_the_api_alone_with_its_signatures() -> None:
+    module, *names = (line.strip() for line in list_names(ROOT))
+    assert module == "bot.api"
+    assert {re.split(r"[.(]", name)[0] for name in names} == set(api.__all__)
+    assert {"select_hosts(inventory, target)", "Probe.script"} <= set(names)
