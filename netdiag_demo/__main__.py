@@ -58,15 +58,15 @@ def start_detached(directory: Path) -> None:
     log = directory / "fleet.log"
     argv = [sys.executable, "-m", "netdiag_demo", *(word for word in sys.argv[1:] if word != "--detach")]
     with log.open("w") as text:
-        keeper = subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=text, stderr=text, start_new_session=True)
+        process = subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=text, stderr=text, start_new_session=True)
     deadline = time.monotonic() + START_TIMEOUT
-    while keeper.poll() is None and time.monotonic() < deadline:
-        if any(each.owner == keeper.pid for each in control.list_running_fleets()):
+    while process.poll() is None and time.monotonic() < deadline:
+        if any(each.owner == process.pid for each in control.list_running_fleets()):
             print(log.read_text(), end="")
             return
         time.sleep(0.1)
-    if keeper.poll() is None:
-        keeper.terminate()
+    if process.poll() is None:
+        process.terminate()
     raise FleetError(log.read_text().strip() or f"the fleet did not start within {START_TIMEOUT:.0f} s")
 
 

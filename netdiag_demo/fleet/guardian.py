@@ -59,20 +59,20 @@ def main() -> None:
     mode = sys.argv[5]
     try:
         held = lock_directory(Path(directory), patience=PATIENCE)
-        rack = FleetRuntime(claim_instance(), hosts, parts, mode)
+        runtime = FleetRuntime(claim_instance(), hosts, parts, mode)
     except (FleetError, OSError, ValueError) as error:
         send_answer({"error": str(error)})
         return
     try:
-        for order in read_orders(owner, rack.end_faults):
+        for order in read_orders(owner, runtime.end_faults):
             if order["do"] == "down":
                 break
             try:
-                send_answer(ORDERS[order.pop("do")](rack, **order))
+                send_answer(ORDERS[order.pop("do")](runtime, **order))
             except (FleetError, OSError) as error:
                 send_answer({"error": str(error)})
     finally:
-        rack.down()
+        runtime.down()
         os.close(held)
 
 

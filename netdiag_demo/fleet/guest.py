@@ -25,8 +25,8 @@ class Guest:
         self.pid = holder.pid
         self.weak: list[str] = []
         self.console: collections.deque[str] = collections.deque(maxlen=CONSOLE_LINES)
-        self._up = threading.Event()
-        self._over = threading.Event()
+        self._booted_or_exited = threading.Event()
+        self._exited = threading.Event()
         assert holder.stdout is not None
         threading.Thread(target=self._read_console, args=(holder.stdout,), daemon=True).start()
 
@@ -38,10 +38,10 @@ class Guest:
         each other at every system call and page fault. On one processor this takes a quarter to a third less time.
         The serial line uses the named pipes `NAME.in` and `NAME.out` in the fleet's directory.
         """
-        room = Path(words[5])
+        directory = Path(words[5])
         for end in ("in", "out"):
             with contextlib.suppress(FileExistsError):
-                os.mkfifo(room / f"{name}.{end}", 0o600)
+                os.mkfifo(directory / f"{name}.{end}", 0o600)
         inside = ["setpriv", "--pdeathsig", "KILL", "taskset", "-c", str(processor), "nsenter", "-t", str(switch), "-n"]
         inside += ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--propagation", "private"]
         inside += ["sh", str(HERE / "host/uml.sh"), *words]
@@ -63,19 +63,19 @@ class Guest:
                 self.weak.append(line.removeprefix("weak "))
             self.console.append(line)
             if line.endswith(READY):
-                self._up.set()
+                self._booted_or_exited.set()
             if "Kernel panic" in line:
                 break
-        self._over.set()
-        self._up.set()
+        self._exited.set()
+        self._booted_or_exited.set()
         while console.read(65536):
             pass  # output after a kernel panic is not useful
 
     def settle(self, deadline: float) -> None:
         """Wait until the guest has booted. Raises FleetError with the last console lines if it does not."""
-        self._up.wait(max(0.0, deadline - time.monotonic()))
-        if not self._up.is_set() or self._over.is_set():
-            why = "ended" if self._over.is_set() else "did not start in time"
+        self._booted_or_exited.wait(max(0.0, deadline - time.monotonic()))
+        if not self._booted_or_exited.is_set() or self._exited.is_set():
+            why = "ended" if self._exited.is_set() else "did not start in time"
             last = "\n".join(list(self.console)[-15:]) or "(no output)"
             raise FleetError(f"{self.name}: the guest {why}; last console lines:\n{last}")
 

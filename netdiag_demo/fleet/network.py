@@ -63,12 +63,12 @@ def attach_hosts(nodes: Iterable[tuple[FleetHost, int]], switch: int) -> None:
         (
             line
             for node, host in nodes
-            for leg in node.legs
+            for link in node.legs
             for line in (
-                f"tuntap add dev {leg.port} mode tap"
+                f"tuntap add dev {link.port} mode tap"
                 if node.guest
-                else f"link add {leg.port} type veth peer name {leg.name} address {leg.mac} netns {host}",
-                f"link set {leg.port} master {leg.bridge} up",
+                else f"link add {link.port} type veth peer name {link.name} address {link.mac} netns {host}",
+                f"link set {link.port} master {link.bridge} up",
             )
         ),
         switch,
@@ -77,12 +77,12 @@ def attach_hosts(nodes: Iterable[tuple[FleetHost, int]], switch: int) -> None:
 
 def format_host_network(fleet: FleetLayout, node: FleetHost) -> str:
     """Return the `ip -batch` commands with which a host configures its network at startup."""
-    legs = (f"address add {leg.address}/24 dev {leg.name}\nlink set {leg.name} up" for leg in node.legs)
+    addresses = (f"address add {link.address}/24 dev {link.name}\nlink set {link.name} up" for link in node.legs)
     links = (fleet.fill(line) for line in node.role.links)
-    return "\n".join(("link set lo up", *legs, f"route add default via {fleet.outside}", *links, ""))
+    return "\n".join(("link set lo up", *addresses, f"route add default via {fleet.outside}", *links, ""))
 
 
 def detach_host(node: FleetHost, switch: int) -> None:
     """Delete a host's links. They are deleted by name, because the namespace may outlive its processes."""
-    for leg in node.legs:
-        run_command(["nsenter", "-t", str(switch), "-n", "ip", "link", "delete", leg.port], check=False)
+    for link in node.legs:
+        run_command(["nsenter", "-t", str(switch), "-n", "ip", "link", "delete", link.port], check=False)

@@ -216,14 +216,14 @@ def plan_fleet(instance: int, hosts: int, posts: Sequence[tuple[str, int, HostRo
 
 def _plan_host(instance: int, name: str, number: int, role: HostRole) -> FleetHost:
     nets = ("198.18", "198.19") if role.back else ("198.18",)
-    legs = (
+    links = (
         HostLink(
-            name=f"eth{leg}",
+            name=f"eth{index}",
             address=f"{net}.{instance}.{number}",
-            mac=f"02:6e:64:{instance:02x}:{leg:02x}:{number:02x}",
-            bridge=f"br{leg}",
-            port=f"port{number}" if leg == 0 else f"port{number}.{leg}",
+            mac=f"02:6e:64:{instance:02x}:{index:02x}:{number:02x}",
+            bridge=f"br{index}",
+            port=f"port{number}" if index == 0 else f"port{number}.{index}",
         )
-        for leg, net in enumerate(nets)
+        for index, net in enumerate(nets)
     )
-    return FleetHost(name, role, tuple(legs))
+    return FleetHost(name, role, tuple(links))

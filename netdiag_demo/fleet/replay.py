@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from bot.core.hosts.host import HostFailure, Inventory
-from bot.core.visit import program as visit
+from bot.core.visit import program as visit_program
 from bot.core.visit.probe import Probe
 from bot.core.visit.recording import Recording, dump_recording, make_recording, redact_recording
 from bot.engine.ports.clock import Clock
@@ -61,12 +61,12 @@ async def record_hosts(
 
     Raises FleetError if a host could not be read.
     """
-    asked, found = visit.with_dependencies(probes, probes), {}
-    deadline, most = visit.program_limits(asked, window)
+    asked, found = visit_program.with_dependencies(probes, probes), {}
+    deadline, most = visit_program.program_limits(asked, window)
     for host in inventory.hosts.values():
         nonce = clock.token()
         begun = clock.now()
-        program = visit.compose_program(asked, nonce=nonce, window=window)
+        program = visit_program.compose_program(asked, nonce=nonce, window=window)
         output = await shell.run(host, program, deadline=deadline, max_bytes=most)
         if isinstance(output, HostFailure):
             raise FleetError(f"{host.name}: {output.reason}")

@@ -91,10 +91,10 @@ class FleetRuntime:
             each.go()
         for node in guests:
             self.running[node.name].settle(deadline)
-        heard = [self.call(node, self.switch.pid) for node in self.plan.nodes if node.role.crowd]
+        outputs = [self.call(node, self.switch.pid) for node in self.plan.nodes if node.role.crowd]
         for node in self.plan.nodes:
             wait_for_sshd(node, deadline)
-        for lines in heard:
+        for lines in outputs:
             lines.next(deadline)
         return {
             "instance": self.claim.instance,
@@ -126,9 +126,9 @@ class FleetRuntime:
         disk, python = self.claim.room / "disk" / node.name, find_python()
         if node.guest:
             assert self.switch is not None
-            legs = [word for leg in node.legs for word in (leg.port, leg.mac)]
+            links = [word for link in node.legs for word in (link.port, link.mac)]
             words = [node.name, str(disk), python, sys.base_prefix, self.mode, str(self.claim.room)]
-            words += [str(node.role.memory), *legs]
+            words += [str(node.role.memory), *links]
             return Guest.boot(node.name, words, self.switch.pid, group, self.processor_of(node))
         words = [node.name, str(disk), python, sys.base_prefix, "yes" if group else "no", self.mode]
         return start_host(node.name, [str(HERE / "host/boot.sh"), *words], group)
@@ -224,7 +224,7 @@ class FleetRuntime:
         self.running[host].kill()
         for order in ("heal", "thaw"):
             self.ends.pop((order, host), None)
-        self.pulses = {key: pulse for key, pulse in self.pulses.items() if key[0] != host}
+        self.pulses = {key: recurring for key, recurring in self.pulses.items() if key[0] != host}
         self.unration(host)
         if self.group is not None:
             cgroups.remove_group(self.group / host)
@@ -256,14 +256,14 @@ class FleetRuntime:
     def beat(self) -> float | None:
         """Switch the recurring faults that are due. Returns the seconds until the next one, or None."""
         now = time.monotonic()
-        for (host, kind), pulse in list(self.pulses.items()):
-            if pulse.end <= now:
+        for (host, kind), recurring in list(self.pulses.items()):
+            if recurring.end <= now:
                 self.still(host, kind)
-            elif pulse.next <= now:
-                pulse.there = not pulse.there
-                pulse.next = now + (pulse.on if pulse.there else pulse.off)
-                RECURRING_KINDS[kind](self, host, pulse.there)
-        return min((pulse.next - now for pulse in self.pulses.values()), default=None)
+            elif recurring.next <= now:
+                recurring.there = not recurring.there
+                recurring.next = now + (recurring.on if recurring.there else recurring.off)
+                RECURRING_KINDS[kind](self, host, recurring.there)
+        return min((recurring.next - now for recurring in self.pulses.values()), default=None)
 
     def deafen(self, host: str, deaf: bool) -> dict[str, Any]:
         """Block or allow multicast packets to a host. Packets that it sends are not affected."""

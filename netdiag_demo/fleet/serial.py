@@ -23,33 +23,33 @@ class SerialLine:
 
     def __init__(self, room: Path, name: str) -> None:
         self._name = name
-        self._in = os.open(room / f"{name}.in", os.O_RDWR | os.O_NONBLOCK | os.O_CLOEXEC)
-        self._out = os.open(room / f"{name}.out", os.O_RDWR | os.O_NONBLOCK | os.O_CLOEXEC)
-        self._numbers = itertools.count(int.from_bytes(os.urandom(4), "big"))
-        self._waiting: dict[int, asyncio.Future[dict[str, Any]]] = {}
-        self._read: dict[int, asyncio.Future[dict[str, Any]]] = {}
-        self._left = b""
+        self._input_fd = os.open(room / f"{name}.in", os.O_RDWR | os.O_NONBLOCK | os.O_CLOEXEC)
+        self._output_fd = os.open(room / f"{name}.out", os.O_RDWR | os.O_NONBLOCK | os.O_CLOEXEC)
+        self._request_ids = itertools.count(int.from_bytes(os.urandom(4), "big"))
+        self._pending_answers: dict[int, asyncio.Future[dict[str, Any]]] = {}
+        self._pending_acks: dict[int, asyncio.Future[dict[str, Any]]] = {}
+        self._buffer = b""
         self._loop: asyncio.AbstractEventLoop | None = None
         self._sending = asyncio.Lock()
 
     def close(self) -> None:
         """Close the line. Safe to call twice."""
         if self._loop is not None and not self._loop.is_closed():
-            self._loop.remove_reader(self._out)
-        for descriptor in (self._in, self._out):
+            self._loop.remove_reader(self._output_fd)
+        for descriptor in (self._input_fd, self._output_fd):
             if descriptor >= 0:
                 os.close(descriptor)
-        self._loop, self._in, self._out = None, -1, -1
+        self._loop, self._input_fd, self._output_fd = None, -1, -1
 
     def _read_answers(self) -> None:
         with contextlib.suppress(BlockingIOError):
-            self._left += os.read(self._out, 1 << 16)
-        *lines, self._left = self._left.split(b"\n")
+            self._buffer += os.read(self._output_fd, 1 << 16)
+        *lines, self._buffer = self._buffer.split(b"\n")
         for line in lines:
             with contextlib.suppress(ValueError):
                 answer = json.loads(line)
-                book = self._read if "read" in answer else self._waiting
-                waiting = book.pop(answer.get("id", -1), None)
+                pending = self._pending_acks if "read" in answer else self._pending_answers
+                waiting = pending.pop(answer.get("id", -1), None)
                 if waiting is not None and not waiting.done():
                     waiting.set_result(answer)
 
@@ -60,9 +60,10 @@ class SerialLine:
         async with self._sending:
             for left, piece in enumerate(pieces, start=1 - len(pieces)):
                 got = asyncio.get_running_loop().create_future()
-                self._read[number] = got
+                self._pending_acks[number] = got
                 os.write(
-                    self._in, b"\n" + json.dumps({"id": number, "piece": piece, "last": not left}).encode() + b"\n"
+                    self._input_fd,
+                    b"\n" + json.dumps({"id": number, "piece": piece, "last": not left}).encode() + b"\n",
                 )
                 await got
 
@@ -73,17 +74,17 @@ class SerialLine:
         """
         loop = asyncio.get_running_loop()
         if self._loop is not loop:
-            loop.add_reader(self._out, self._read_answers)
+            loop.add_reader(self._output_fd, self._read_answers)
             self._loop = loop
-        number, waiting = next(self._numbers), loop.create_future()
-        self._waiting[number] = waiting
+        number, waiting = next(self._request_ids), loop.create_future()
+        self._pending_answers[number] = waiting
         try:
             async with asyncio.timeout(within + GRACE):
                 await self._send_order(number, {"argv": list(argv), "stdin": stdin, "within": within})
                 answer = await waiting
         finally:
-            self._waiting.pop(number, None)
-            self._read.pop(number, None)
+            self._pending_answers.pop(number, None)
+            self._pending_acks.pop(number, None)
         if "error" in answer:
             if answer["error"] == "timeout":
                 raise TimeoutError

@@ -15,32 +15,32 @@ from netdiag_demo.slack.server import STATE_KEY, read_bearer_token
 from netdiag_demo.slack.state import WorkspaceState
 
 
-async def _request_reconnect(desk: WorkspaceState, body: Json) -> None:
-    await desk.link.disconnect(body.get("reason", "refresh_requested"))
+async def _request_reconnect(state: WorkspaceState, body: Json) -> None:
+    await state.link.disconnect(body.get("reason", "refresh_requested"))
 
 
-async def _break_sockets(desk: WorkspaceState, _body: Json) -> None:
-    await desk.link.cut()
+async def _break_sockets(state: WorkspaceState, _body: Json) -> None:
+    await state.link.cut()
 
 
-async def _expire_trigger_ids(desk: WorkspaceState, _body: Json) -> None:
-    desk.passes.expire_triggers()
+async def _expire_trigger_ids(state: WorkspaceState, _body: Json) -> None:
+    state.passes.expire_triggers()
 
 
-async def _exhaust_response_urls(desk: WorkspaceState, _body: Json) -> None:
-    desk.passes.exhaust_hooks()
+async def _exhaust_response_urls(state: WorkspaceState, _body: Json) -> None:
+    state.passes.exhaust_hooks()
 
 
-async def _revoke_bot_token(desk: WorkspaceState, body: Json) -> None:
-    desk.tokens = replace(desk.tokens, revoked=bool(body.get("revoked", True)))
+async def _revoke_bot_token(state: WorkspaceState, body: Json) -> None:
+    state.tokens = replace(state.tokens, revoked=bool(body.get("revoked", True)))
 
 
-async def _switch_rate_limits(desk: WorkspaceState, body: Json) -> None:
-    desk.rates.enabled = bool(body.get("enabled", True))
+async def _switch_rate_limits(state: WorkspaceState, body: Json) -> None:
+    state.rates.enabled = bool(body.get("enabled", True))
 
 
-async def _disarm_faults(desk: WorkspaceState, _body: Json) -> None:
-    desk.faults.disarm()
+async def _disarm_faults(state: WorkspaceState, _body: Json) -> None:
+    state.faults.disarm()
 
 
 IMMEDIATE_FAULTS: Mapping[str, tuple[str, Callable[[WorkspaceState, Json], Awaitable[None]]]] = {
@@ -57,7 +57,7 @@ IMMEDIATE_FAULTS: Mapping[str, tuple[str, Callable[[WorkspaceState, Json], Await
 
 async def list_faults(request: web.Request) -> web.Response:
     """GET: lists the known faults, the armed ones and those that have struck."""
-    desk = request.app[STATE_KEY]
+    state = request.app[STATE_KEY]
     if not _is_admin(request):
         return web.json_response({"ok": False, "error": "not_authed"}, status=403)
     known = {**KINDS, **{name: about for name, (about, _) in IMMEDIATE_FAULTS.items()}}
@@ -65,24 +65,24 @@ async def list_faults(request: web.Request) -> web.Response:
         {
             "ok": True,
             "known": known,
-            "armed": [asdict(one) for one in desk.faults.armed],
-            "struck": [asdict(one) for one in desk.faults.struck],
+            "armed": [asdict(one) for one in state.faults.armed],
+            "struck": [asdict(one) for one in state.faults.struck],
         }
     )
 
 
 async def inject_fault(request: web.Request) -> web.Response:
     """POST {"kind": …, "at": …, "times": …} and the settings of that kind: triggers or arms a fault."""
-    desk = request.app[STATE_KEY]
+    state = request.app[STATE_KEY]
     if not _is_admin(request):
         return web.json_response({"ok": False, "error": "not_authed"}, status=403)
     try:
         body = dict(await request.json())
         kind = str(body.pop("kind"))
         if kind in IMMEDIATE_FAULTS:
-            await IMMEDIATE_FAULTS[kind][1](desk, body)
+            await IMMEDIATE_FAULTS[kind][1](state, body)
         else:
-            desk.faults.arm(kind, str(body.pop("at", "*")), int(body.pop("times", 1)), **body)
+            state.faults.arm(kind, str(body.pop("at", "*")), int(body.pop("times", 1)), **body)
     except (ValueError, TypeError, KeyError) as error:
         return web.json_response({"ok": False, "error": str(error)}, status=400)
     return web.json_response({"ok": True})

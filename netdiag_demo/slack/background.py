@@ -13,31 +13,31 @@ class BackgroundTasks:
 
     def __init__(self) -> None:
         self.failures: list[BaseException] = []
-        self._work: asyncio.Queue[Coroutine[Any, Any, object]] = asyncio.Queue()
-        self._root: asyncio.Task[None] | None = None
+        self._queue: asyncio.Queue[Coroutine[Any, Any, object]] = asyncio.Queue()
+        self._supervisor: asyncio.Task[None] | None = None
 
     def start(self) -> None:
         """Start the task group. Needs a running event loop."""
         # This task runs the task group itself, so it belongs to none. `stop` cancels and awaits it.
-        self._root = asyncio.get_running_loop().create_task(self._run_tasks())
+        self._supervisor = asyncio.get_running_loop().create_task(self._run_tasks())
 
     def later(self, work: Coroutine[Any, Any, object]) -> None:
         """Run a coroutine in the background."""
-        self._work.put_nowait(work)
+        self._queue.put_nowait(work)
 
     async def stop(self) -> None:
         """Cancel all tasks and wait until they have ended."""
-        if self._root is None:
+        if self._supervisor is None:
             return
-        self._root.cancel()
-        await asyncio.gather(self._root, return_exceptions=True)
-        while not self._work.empty():
-            self._work.get_nowait().close()
+        self._supervisor.cancel()
+        await asyncio.gather(self._supervisor, return_exceptions=True)
+        while not self._queue.empty():
+            self._queue.get_nowait().close()
 
     async def _run_tasks(self) -> None:
         async with asyncio.TaskGroup() as group:
             while True:
-                group.create_task(self._run_and_log(await self._work.get()))
+                group.create_task(self._run_and_log(await self._queue.get()))
 
     async def _run_and_log(self, work: Coroutine[Any, Any, object]) -> None:
         try:

@@ -95,27 +95,27 @@ def normalize_blocks(blocks: Sequence[Json], mint: Callable[[], str]) -> tuple[J
     return tuple(_normalize_block(block, mint) for block in blocks)
 
 
-def _normalize_block(block: Json, mint: Callable[[], str]) -> Json:
-    out = {key: _normalize_value(value, mint) for key, value in block.items()}
-    out.setdefault("block_id", mint())
+def _normalize_block(block: Json, new_id: Callable[[], str]) -> Json:
+    out = {key: _normalize_value(value, new_id) for key, value in block.items()}
+    out.setdefault("block_id", new_id())
     if out["type"] == "input":
         out = {"optional": False, "dispatch_action": False, **out}
     return out
 
 
-def _normalize_value(value: Any, mint: Callable[[], str]) -> Any:
+def _normalize_value(value: Any, new_id: Callable[[], str]) -> Any:
     if isinstance(value, list | tuple):
-        return [_normalize_value(one, mint) for one in value]
+        return [_normalize_value(one, new_id) for one in value]
     if not isinstance(value, dict):
         return value
-    out = {key: _normalize_value(one, mint) for key, one in value.items()}
+    out = {key: _normalize_value(one, new_id) for key, one in value.items()}
     kind = out.get("type")
     if kind == "plain_text":
         out.setdefault("emoji", True)
     elif kind == "mrkdwn":
         out.setdefault("verbatim", False)
     elif kind in INTERACTIVE_TYPES:
-        out.setdefault("action_id", mint())
+        out.setdefault("action_id", new_id())
     return out
 
 

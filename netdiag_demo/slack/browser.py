@@ -8,9 +8,8 @@ from dataclasses import asdict
 
 from aiohttp import web
 
-from netdiag_demo.slack import interactions as controls
-from netdiag_demo.slack import json_shapes
-from netdiag_demo.slack import people as speech
+from netdiag_demo.slack import interactions, json_shapes
+from netdiag_demo.slack import people as people_actions
 from netdiag_demo.slack.model import Json, Person, StoredMessage, View
 from netdiag_demo.slack.outcome import Outcome
 from netdiag_demo.slack.server import STATE_KEY
@@ -56,41 +55,41 @@ def build_snapshot(desk: WorkspaceState, who: Person) -> Json:
     }
 
 
-def _format_channel(desk: WorkspaceState, id_: str) -> Json:
-    room = desk.world.channels[id_]
-    return json_shapes.channel_json(room, desk.world, desk.app) | {"members": sorted(room.members)}
+def _format_channel(state: WorkspaceState, id_: str) -> Json:
+    conversation = state.world.channels[id_]
+    return json_shapes.channel_json(conversation, state.world, state.app) | {"members": sorted(conversation.members)}
 
 
 async def stream_events(request: web.Request) -> web.StreamResponse:
     """Stream server-sent events to one person's page: first the whole state, then each change."""
-    desk = request.app[STATE_KEY]
+    state = request.app[STATE_KEY]
     try:
-        who = desk.person(request.query.get("as", ""))
+        who = state.person(request.query.get("as", ""))
     except LookupError as error:
         return web.Response(status=404, text=str(error))
-    desk.im(who.id)
+    state.im(who.id)
     stream = web.StreamResponse(headers={"Content-Type": "text/event-stream"})
     await stream.prepare(request)
-    with desk.listening(who.id) as news, suppress(ConnectionError):  # the page was closed
-        await _send_event(stream, "state", build_snapshot(desk, who))
+    with state.listening(who.id) as update, suppress(ConnectionError):  # the page was closed
+        await _send_event(stream, "state", build_snapshot(state, who))
         while not request.app[STOPPING].is_set():
-            await _write_next_update(desk, who, stream, news)
+            await _write_next_update(state, who, stream, update)
     return stream
 
 
 async def _write_next_update(
-    desk: WorkspaceState, who: Person, stream: web.StreamResponse, news: asyncio.Queue[PageUpdate]
+    state: WorkspaceState, who: Person, stream: web.StreamResponse, update: asyncio.Queue[PageUpdate]
 ) -> None:
     """Write the next update, or a keep-alive comment."""
     try:
-        one = await asyncio.wait_for(news.get(), HEARTBEAT)
+        one = await asyncio.wait_for(update.get(), HEARTBEAT)
     except TimeoutError:
         await stream.write(b": still here\n\n")
         return
     if one.kind == "reload":
-        await _send_event(stream, "state", build_snapshot(desk, who))
+        await _send_event(stream, "state", build_snapshot(state, who))
     elif one.kind == "channel":
-        await _send_event(stream, "channel", _format_channel(desk, one.data["id"]))
+        await _send_event(stream, "channel", _format_channel(state, one.data["id"]))
     elif one.kind != "stop":
         await _send_event(stream, one.kind, one.data)
 
@@ -115,30 +114,30 @@ def find_surface(desk: WorkspaceState, who: Person, body: Json) -> StoredMessage
     return found
 
 
-def _find_view(desk: WorkspaceState, who: Person, body: Json) -> View:
-    found = find_surface(desk, who, {"view": body.get("view", "-")})
+def _find_view(state: WorkspaceState, who: Person, body: Json) -> View:
+    found = find_surface(state, who, {"view": body.get("view", "-")})
     assert isinstance(found, View)
     return found
 
 
-def _find_message(desk: WorkspaceState, who: Person, body: Json) -> StoredMessage:
-    found = find_surface(desk, who, {"channel": body.get("channel"), "ts": body.get("ts")})
+def _find_message(state: WorkspaceState, who: Person, body: Json) -> StoredMessage:
+    found = find_surface(state, who, {"channel": body.get("channel"), "ts": body.get("ts")})
     assert isinstance(found, StoredMessage)
     return found
 
 
-async def _post_message(desk: WorkspaceState, who: Person, body: Json) -> Outcome:
-    where = desk.channel(str(body["channel"]))
-    if where not in desk.world.visible(who.id):
+async def _post_message(state: WorkspaceState, who: Person, body: Json) -> Outcome:
+    where = state.channel(str(body["channel"]))
+    if where not in state.world.visible(who.id):
         raise LookupError("You cannot see this channel.")
-    return await speech.post_message(desk, who, where, str(body["text"]), body.get("thread_ts"))
+    return await people_actions.post_message(state, who, where, str(body["text"]), body.get("thread_ts"))
 
 
-async def _click_element(desk: WorkspaceState, who: Person, body: Json) -> Outcome:
-    return await controls.click_element(
-        desk,
+async def _click_element(state: WorkspaceState, who: Person, body: Json) -> Outcome:
+    return await interactions.click_element(
+        state,
         who,
-        find_surface(desk, who, body),
+        find_surface(state, who, body),
         str(body["action_id"]),
         block_id=str(body["block_id"]),
         chosen=body.get("chosen"),
@@ -146,25 +145,25 @@ async def _click_element(desk: WorkspaceState, who: Person, body: Json) -> Outco
     )
 
 
-async def _submit_modal(desk: WorkspaceState, who: Person, body: Json) -> Outcome:
-    return await controls.submit_modal(desk, who, _find_view(desk, who, body), body.get("values"))
+async def _submit_modal(state: WorkspaceState, who: Person, body: Json) -> Outcome:
+    return await interactions.submit_modal(state, who, _find_view(state, who, body), body.get("values"))
 
 
-async def _close_modal(desk: WorkspaceState, who: Person, body: Json) -> Outcome:
-    return await controls.close_modal(desk, who, _find_view(desk, who, body), everything=bool(body.get("all")))
+async def _close_modal(state: WorkspaceState, who: Person, body: Json) -> Outcome:
+    return await interactions.close_modal(state, who, _find_view(state, who, body), everything=bool(body.get("all")))
 
 
-async def _toggle_reaction(desk: WorkspaceState, who: Person, body: Json) -> Outcome:
-    return speech.toggle_reaction(desk, who, _find_message(desk, who, body), str(body["name"]))
+async def _toggle_reaction(state: WorkspaceState, who: Person, body: Json) -> Outcome:
+    return people_actions.toggle_reaction(state, who, _find_message(state, who, body), str(body["name"]))
 
 
-async def _open_home(desk: WorkspaceState, who: Person, body: Json) -> Outcome:
-    return controls.open_home(desk, who, str(body.get("tab", "home")))
+async def _open_home(state: WorkspaceState, who: Person, body: Json) -> Outcome:
+    return interactions.open_home(state, who, str(body.get("tab", "home")))
 
 
-async def _run_shortcut(desk: WorkspaceState, who: Person, body: Json) -> Outcome:
-    message = _find_message(desk, who, body) if body.get("ts") else None
-    return await controls.run_shortcut(desk, who, str(body["callback_id"]), message)
+async def _run_shortcut(state: WorkspaceState, who: Person, body: Json) -> Outcome:
+    message = _find_message(state, who, body) if body.get("ts") else None
+    return await interactions.run_shortcut(state, who, str(body["callback_id"]), message)
 
 
 PageAction = Callable[[WorkspaceState, Person, Json], Awaitable[Outcome]]
@@ -181,16 +180,16 @@ PAGE_ACTIONS: Mapping[str, PageAction] = {
 
 async def perform_action(request: web.Request) -> web.Response:
     """Perform an action that a person takes on the page."""
-    desk = request.app[STATE_KEY]
+    state = request.app[STATE_KEY]
     try:
         body = await request.json()
-        who = desk.person(str(body["as"]))
+        who = state.person(str(body["as"]))
         if body["act"] == "suggest":
-            where = find_surface(desk, who, body)
+            where = find_surface(state, who, body)
             names = {"block_id": str(body["block_id"]), "action_id": str(body["action_id"])}
-            found = await controls.request_options(desk, who, where, typed=str(body["value"]), **names)
+            found = await interactions.request_options(state, who, where, typed=str(body["value"]), **names)
             return web.json_response({"ok": True, "options": found})
-        outcome = await PAGE_ACTIONS[body["act"]](desk, who, body)
+        outcome = await PAGE_ACTIONS[body["act"]](state, who, body)
     except LookupError as error:
         said = error.args[0] if error.args else "gone"
         return web.json_response({"ok": False, "notice": str(said), "errors": {}}, status=404)

@@ -87,8 +87,8 @@ def _convert_token(match: re.Match[str], world: Workspace) -> tuple[str, Json] |
 def _resolve_name(kind: str, body: str, world: Workspace) -> tuple[str, Json] | None:
     """Return the person, group or channel that `@body` or `#body` refers to, or None."""
     if kind == "hash":
-        rooms = (one for one in world.channels.values() if one.name == body)
-        return next(((f"<#{one.id}>", {"type": "channel", "channel_id": one.id}) for one in rooms), None)
+        conversations = (one for one in world.channels.values() if one.name == body)
+        return next(((f"<#{one.id}>", {"type": "channel", "channel_id": one.id}) for one in conversations), None)
     if body in _BROADCASTS:
         return f"<!{body}>", {"type": "broadcast", "range": body}
     people = (one for one in world.people.values() if one.name.casefold() == body.casefold())

@@ -13,13 +13,13 @@ class IdGenerator:
 
     def __init__(self, now: Callable[[], float] = time.time) -> None:
         self.now = now
-        self._last = 0
+        self._last_microseconds = 0
         self._serial = 0
 
     def ts(self) -> str:
         """Return a message timestamp such as `1767326125.870439`. It is unique even within one microsecond."""
-        self._last = max(self._last + 1, int(self.now() * 1_000_000))
-        return f"{self._last // 1_000_000}.{self._last % 1_000_000:06d}"
+        self._last_microseconds = max(self._last_microseconds + 1, int(self.now() * 1_000_000))
+        return f"{self._last_microseconds // 1_000_000}.{self._last_microseconds % 1_000_000:06d}"
 
     def id(self, prefix: str) -> str:
         """Return an object id such as `V0AF71PAUQK`."""

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from netdiag_demo.slack import blocks as kit
+from netdiag_demo.slack import blocks as block_kit
 from netdiag_demo.slack import model, payloads
 from netdiag_demo.slack.api import views
 from netdiag_demo.slack.api.call import ApiError
@@ -24,15 +24,15 @@ async def click_element(
 ) -> Outcome:
     """Use a control of a message or view: press a button or pick an option. Raises LookupError if it does not exist."""
     kept = _collect_blocks(surface)
-    control = kit.find_element(kept, action_id, block_id)
+    control = block_kit.find_element(kept, action_id, block_id)
     if control is None:
-        known = ", ".join(one.element["action_id"] for one in kit.find_elements(kept)) or "none"
+        known = ", ".join(one.element["action_id"] for one in block_kit.find_elements(kept)) or "none"
         raise LookupError(f"no control with action_id {action_id!r}; known: {known}")
-    actions = [kit.build_action(control, chosen or {}, desk.mint.ts())]
+    actions = [block_kit.build_action(control, chosen or {}, desk.mint.ts())]
     given: Json = {block: dict(entries) for block, entries in (values or {}).items()}
-    if control.element["type"] in kit.STATE_KEYS:
+    if control.element["type"] in block_kit.STATE_KEYS:
         given.setdefault(control.block["block_id"], {})[action_id] = actions[0]
-    state = kit.build_state(kept, given)
+    state = block_kit.build_state(kept, given)
     if isinstance(surface, View):
         trigger = desk.trigger(who.id, surface.id)
         payload = payloads.view_action(desk.scene(who), surface, actions, state, trigger=trigger)
@@ -67,8 +67,8 @@ async def request_options(
 
 async def submit_modal(desk: WorkspaceState, who: Person, view: View, values: InputValues | None = None) -> Outcome:
     """Submit a modal. The app's answer decides what is shown next."""
-    state = kit.build_state(view.blocks, values)
-    if faults := kit.find_input_errors(view.blocks, state):
+    state = block_kit.build_state(view.blocks, values)
+    if faults := block_kit.find_input_errors(view.blocks, state):
         return Outcome(False, errors=faults)
     urls = _create_response_urls(desk, who, view, state)
     payload = payloads.view_submission(
@@ -84,7 +84,7 @@ async def submit_modal(desk: WorkspaceState, who: Person, view: View, values: In
         return Outcome(False, f"We had some trouble connecting. Try again? ({why})")
 
 
-def _create_response_urls(desk: WorkspaceState, who: Person, view: View, state: Json) -> list[Json]:
+def _create_response_urls(workspace_state: WorkspaceState, who: Person, view: View, state: Json) -> list[Json]:
     """Create a response URL for each conversation that was chosen in a menu with `response_url_enabled`."""
     urls = []
     for block in view.blocks:
@@ -92,13 +92,13 @@ def _create_response_urls(desk: WorkspaceState, who: Person, view: View, state: 
         chosen = state.get(block["block_id"], {}).get(element.get("action_id", ""), {}).get("selected_conversation")
         if element.get("response_url_enabled") and chosen:
             where = {"block_id": block["block_id"], "action_id": element["action_id"], "channel_id": chosen}
-            urls.append(where | {"response_url": desk.hook("actions", who.id, chosen)})
+            urls.append(where | {"response_url": workspace_state.hook("actions", who.id, chosen)})
     return urls
 
 
-def _apply_response(desk: WorkspaceState, view: View, answer: Json) -> Outcome:
+def _apply_response(state: WorkspaceState, view: View, answer: Json) -> Outcome:
     """Apply a response_action: errors, update, push or clear. Without one, the modal closes."""
-    stack = desk.world.modals.get(view.user, ())
+    stack = state.world.modals.get(view.user, ())
     match answer.get("response_action"):
         case "errors":
             known = {block["block_id"] for block in view.blocks}
@@ -106,17 +106,17 @@ def _apply_response(desk: WorkspaceState, view: View, answer: Json) -> Outcome:
             return Outcome(False, "" if errors else "We had some trouble connecting. Try again?", errors)
         case "update":
             views.show_view(
-                desk, views.replace_body(desk, view, views.validate_view(desk, answer.get("view"), ("modal",)))
+                state, views.replace_body(state, view, views.validate_view(state, answer.get("view"), ("modal",)))
             )
         case "push":
             if len(stack) >= model.VIEWS_IN_STACK:
                 raise ApiError("push_limit_reached")
-            body = views.validate_view(desk, answer.get("view"), ("modal",))
-            desk.show(view.user, (*stack, views.create_view(desk, view.user, body, view)))
+            body = views.validate_view(state, answer.get("view"), ("modal",))
+            state.show(view.user, (*stack, views.create_view(state, view.user, body, view)))
         case "clear":
-            desk.show(view.user, ())
+            state.show(view.user, ())
         case _:
-            desk.show(view.user, tuple(one for one in stack if one.id != view.id))
+            state.show(view.user, tuple(one for one in stack if one.id != view.id))
     return Outcome()
 
 
@@ -132,18 +132,18 @@ async def close_modal(desk: WorkspaceState, who: Person, view: View, *, everythi
     return Outcome()
 
 
-async def _send_without_answer(desk: WorkspaceState, payload: Json) -> None:
+async def _send_without_answer(state: WorkspaceState, payload: Json) -> None:
     """Send the app a payload whose answer is not needed."""
     try:
-        await desk.link.ask("interactive", payload)
+        await state.link.ask("interactive", payload)
     except NotAcknowledged:
         return
 
 
 def open_home(desk: WorkspaceState, who: Person, tab: str = "home") -> Outcome:
     """Open the app's Home or Messages tab."""
-    room = desk.im(who.id)
-    desk.emit("app_home_opened", payloads.home_opened_event(desk.scene(who), room.id, tab, desk.mint.ts()))
+    conversation = desk.im(who.id)
+    desk.emit("app_home_opened", payloads.home_opened_event(desk.scene(who), conversation.id, tab, desk.mint.ts()))
     return Outcome()
 
 

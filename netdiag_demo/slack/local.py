@@ -9,11 +9,9 @@ from typing import Any, Self
 
 from aiohttp import web
 
-from netdiag_demo.slack import admin, manifest, page
-from netdiag_demo.slack import browser as live
-from netdiag_demo.slack import interactions as controls
-from netdiag_demo.slack import people as speech
-from netdiag_demo.slack import server as gateway
+from netdiag_demo.slack import admin, browser, interactions, manifest, page
+from netdiag_demo.slack import people as people_actions
+from netdiag_demo.slack import server as slack_server
 from netdiag_demo.slack.background import BackgroundTasks
 from netdiag_demo.slack.blocks import find_element
 from netdiag_demo.slack.fault_injection import FaultInjector
@@ -78,43 +76,43 @@ class LocalSlack:
             granted = replace(granted, commands=tuple(commands))
         stopping = asyncio.Event()
         server = web.Application(middlewares=[page.refuse_foreign_requests], client_max_size=BODY_MAX)
-        server[live.STOPPING] = stopping
+        server[browser.STOPPING] = stopping
         runner = web.AppRunner(server, access_log=None, shutdown_timeout=1.0)
-        for routes in (gateway.ROUTES, admin.ROUTES, live.ROUTES, page.ROUTES):
+        for routes in (slack_server.ROUTES, admin.ROUTES, browser.ROUTES, page.ROUTES):
             server.add_routes(routes)
         server.on_response_prepare.append(page.add_security_headers)
-        mint, faults, keeper = IdGenerator(now), FaultInjector(), BackgroundTasks()
+        ids, faults, background = IdGenerator(now), FaultInjector(), BackgroundTasks()
         app = AppIdentity(APP_ID, BOT_ID, BOT_USER, granted.name, "")
         tokens = WorkspaceTokens(
-            bot=f"xoxb-local-{mint.secret()}",
-            app=f"xapp-1-{APP_ID}-{mint.secret()}",
-            page=mint.secret(32),
-            admin=mint.secret(32),
+            bot=f"xoxb-local-{ids.secret()}",
+            app=f"xapp-1-{APP_ID}-{ids.secret()}",
+            page=ids.secret(32),
+            admin=ids.secret(32),
         )
-        desk = WorkspaceState(
+        state = WorkspaceState(
             world=create_workspace(people, rooms if rooms is not None else default_channels(people), usergroups, app),
             app=app,
             manifest=granted,
-            mint=mint,
+            mint=ids,
             tokens=tokens,
             faults=faults,
             rates=RateLimits(rates),
             passes=TicketStore(now),
-            link=SocketModeServer(mint, faults, APP_ID, pace or DeliveryTiming()),
-            keeper=keeper,
+            link=SocketModeServer(ids, faults, APP_ID, pace or DeliveryTiming()),
+            keeper=background,
             organisation=organisation,
         )
-        desk.link.changed = desk.touch
+        state.link.changed = state.touch
         if organisation is not None:
-            desk.link.shape = organisation.shape_payload
-        server[gateway.STATE_KEY] = desk
+            state.link.shape = organisation.shape_payload
+        server[slack_server.STATE_KEY] = state
         await runner.setup()
         site = web.TCPSite(runner, "127.0.0.1", port)
         await site.start()
         bound = runner.addresses[0][1]
-        desk.app = replace(app, origin=f"http://127.0.0.1:{bound}")
-        keeper.start()
-        return cls(desk, runner, stopping)
+        state.app = replace(app, origin=f"http://127.0.0.1:{bound}")
+        background.start()
+        return cls(state, runner, stopping)
 
     async def stop(self) -> None:
         """Close all sockets and pages and stop the background tasks."""
@@ -186,13 +184,13 @@ class LocalSlack:
 
     async def post_as(self, person: str, channel: str, text: str, thread_ts: str | None = None) -> Outcome:
         """Post a message as a person. `@netdiag` in it mentions the bot. `outcome.message.ts` is its ts."""
-        return await speech.post_message(
+        return await people_actions.post_message(
             self.desk, self.desk.person(person), self._find_channel(person, channel), text, thread_ts
         )
 
     async def command(self, person: str, channel: str, typed: str, thread_ts: str | None = None) -> Outcome:
         """Run a slash command as a person. `typed` includes the slash. Returns once the app has acknowledged."""
-        return await speech.run_command(
+        return await people_actions.run_command(
             self.desk, self.desk.person(person), self._find_channel(person, channel), typed, thread_ts
         )
 
@@ -201,8 +199,8 @@ class LocalSlack:
     ) -> Outcome:
         """Use a control of a message as a person. `value` selects an option. A confirmation dialog is accepted."""
         who = self.desk.person(person)
-        at = live.find_surface(self.desk, who, {"channel": self._find_channel(person, channel).id, "ts": ts})
-        return await controls.click_element(
+        at = browser.find_surface(self.desk, who, {"channel": self._find_channel(person, channel).id, "ts": ts})
+        return await interactions.click_element(
             self.desk, who, at, action_id, block_id=block_id, chosen=None if value is None else {"value": value}
         )
 
@@ -218,52 +216,58 @@ class LocalSlack:
         """Use a control of the person's top modal, or of `view`, for example their Home tab."""
         who = self.desk.person(person)
         chosen = None if value is None else {"value": value}
-        return await controls.click_element(
+        return await interactions.click_element(
             self.desk, who, view or self._find_top_modal(person), action_id, chosen=chosen, values=values
         )
 
     async def suggest(self, person: str, channel: str, ts: str, action_id: str, typed: str) -> list[Json]:
         """Type into an external select of a message as a person. Returns the options that the app offers."""
         who = self.desk.person(person)
-        at = live.find_surface(self.desk, who, {"channel": self._find_channel(person, channel).id, "ts": ts})
+        at = browser.find_surface(self.desk, who, {"channel": self._find_channel(person, channel).id, "ts": ts})
         control = find_element(at.blocks, action_id)
         if control is None:
             raise LookupError(f"no control with action_id {action_id!r} in message {ts}")
         block_id = str(control.block["block_id"])
-        return await controls.request_options(self.desk, who, at, block_id=block_id, action_id=action_id, typed=typed)
+        return await interactions.request_options(
+            self.desk, who, at, block_id=block_id, action_id=action_id, typed=typed
+        )
 
     async def submit_view(self, person: str, values: InputValues | None = None) -> Outcome:
         """Submit the person's top modal. `values` is `{block_id: {action_id: text or option value}}`."""
-        return await controls.submit_modal(self.desk, self.desk.person(person), self._find_top_modal(person), values)
+        return await interactions.submit_modal(
+            self.desk, self.desk.person(person), self._find_top_modal(person), values
+        )
 
     async def close_view(self, person: str, *, everything: bool = False) -> Outcome:
         """Close the person's top modal, or the whole stack."""
-        return await controls.close_modal(
+        return await interactions.close_modal(
             self.desk, self.desk.person(person), self._find_top_modal(person), everything=everything
         )
 
     async def react_as(self, person: str, channel: str, ts: str, name: str) -> Outcome:
         """Add a reaction to a message as a person, or remove it if it is there already."""
         message = self.message(channel, ts)
-        return speech.toggle_reaction(self.desk, self.desk.person(person), message, name)
+        return people_actions.toggle_reaction(self.desk, self.desk.person(person), message, name)
 
     async def open_home(self, person: str, tab: str = "home") -> Outcome:
         """Open the app's Home tab as a person."""
-        return controls.open_home(self.desk, self.desk.person(person), tab)
+        return interactions.open_home(self.desk, self.desk.person(person), tab)
 
     async def shortcut(
         self, person: str, callback_id: str, channel: str | None = None, ts: str | None = None
     ) -> Outcome:
         """Run a global shortcut as a person, or a message shortcut if `channel` and `ts` are given."""
         message = self.message(channel, ts) if channel is not None and ts is not None else None
-        return await controls.run_shortcut(self.desk, self.desk.person(person), callback_id, message)
+        return await interactions.run_shortcut(self.desk, self.desk.person(person), callback_id, message)
 
     # -- what people see --------------------------------------------------------------------------------------
 
     def messages(self, channel: str) -> tuple[StoredMessage, ...]:
         """Return the messages shown in the channel, oldest first, without thread replies and ephemeral messages."""
-        room = self.desk.channel(channel)
-        return tuple(one for one in self.desk.world.messages.get(room.id, ()) if not one.is_reply or one.broadcast)
+        conversation = self.desk.channel(channel)
+        return tuple(
+            one for one in self.desk.world.messages.get(conversation.id, ()) if not one.is_reply or one.broadcast
+        )
 
     def message(self, channel: str, ts: str) -> StoredMessage:
         """Return the current version of a message. Raises LookupError."""

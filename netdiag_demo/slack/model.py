@@ -244,8 +244,11 @@ def remove_reaction(message: StoredMessage, name: str, user: str) -> StoredMessa
 
 def add_member(world: Workspace, channel: str, user: str) -> Workspace:
     """Return the workspace with the person added to the channel."""
-    room = world.channels[channel]
-    return replace(world, channels=with_entry(world.channels, channel, replace(room, members=room.members | {user})))
+    conversation = world.channels[channel]
+    return replace(
+        world,
+        channels=with_entry(world.channels, channel, replace(conversation, members=conversation.members | {user})),
+    )
 
 
 def set_modals(world: Workspace, user: str, stack: tuple[View, ...]) -> Workspace:

@@ -91,12 +91,12 @@ async def redirect_permalink(request: web.Request) -> web.Response:
 
 async def serve_file(request: web.Request) -> web.Response:
     """Serve a shared file to the page or the bot."""
-    desk = request.app[STATE_KEY]
+    state = request.app[STATE_KEY]
     if not has_page_token(request) and not hmac.compare_digest(
-        read_bearer_token(request).encode(), desk.tokens.bot.encode()
+        read_bearer_token(request).encode(), state.tokens.bot.encode()
     ):
         return web.Response(status=403, text="not_authed")
-    found = desk.world.files.get(request.match_info["id"])
+    found = state.world.files.get(request.match_info["id"])
     if found is None:
         return web.Response(status=404, text="file_not_found")
     inline = found.mimetype in INLINE_TYPES and "download" not in request.query

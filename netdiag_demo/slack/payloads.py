@@ -40,18 +40,18 @@ def slash_command(
     }
 
 
-def _build_interaction(kind: str, scene: ActionContext) -> Json:
+def _build_interaction(kind: str, context: ActionContext) -> Json:
     return {
         "type": kind,
         "user": {
-            "id": scene.who.id,
-            "username": scene.who.name,
-            "name": scene.who.name,
-            "team_id": scene.world.team_id,
+            "id": context.who.id,
+            "username": context.who.name,
+            "name": context.who.name,
+            "team_id": context.world.team_id,
         },
-        "api_app_id": scene.app.app_id,
+        "api_app_id": context.app.app_id,
         "token": TOKEN,
-        "team": {"id": scene.world.team_id, "domain": scene.world.domain},
+        "team": {"id": context.world.team_id, "domain": context.world.domain},
         "enterprise": None,
         "is_enterprise_install": False,
     }

@@ -1,7 +1,6 @@
 """Simulates people who write messages, run slash commands and add reactions, with the checks of Slack's client."""
 
-from netdiag_demo.slack import json_shapes, model, payloads
-from netdiag_demo.slack import response_urls as hooks
+from netdiag_demo.slack import json_shapes, model, payloads, response_urls
 from netdiag_demo.slack.api.call import ApiError
 from netdiag_demo.slack.compose import compose_message
 from netdiag_demo.slack.model import Conversation, ConversationKind, Person, StoredMessage
@@ -37,23 +36,23 @@ async def post_message(
     return Outcome(message=message)
 
 
-def _emit_message_events(desk: WorkspaceState, where: Conversation, message: StoredMessage) -> None:
+def _emit_message_events(state: WorkspaceState, where: Conversation, message: StoredMessage) -> None:
     """Send the events of a message. As on Slack, a mention causes a second event in addition to the message's own."""
-    mentioned = f"<@{desk.app.user_id}>" in message.text
-    if desk.app.user_id not in where.members:
+    mentioned = f"<@{state.app.user_id}>" in message.text
+    if state.app.user_id not in where.members:
         if mentioned:
-            bot = desk.app
+            bot = state.app
             said = f"You mentioned <@{bot.user_id}>, but they're not in this channel. `/invite @{bot.name}` adds them."
-            desk.notice(message.user, where.id, said, message.thread_ts)
+            state.notice(message.user, where.id, said, message.thread_ts)
         return
     family = {
         ConversationKind.PUBLIC: "message.channels",
         ConversationKind.PRIVATE: "message.groups",
         ConversationKind.IM: "message.im",
     }
-    desk.emit(family[where.kind], payloads.message_event(desk.world, message, "message"))
+    state.emit(family[where.kind], payloads.message_event(state.world, message, "message"))
     if mentioned and where.kind is not ConversationKind.IM:
-        desk.emit("app_mention", payloads.message_event(desk.world, message, "app_mention"))
+        state.emit("app_mention", payloads.message_event(state.world, message, "app_mention"))
 
 
 async def run_command(
@@ -74,7 +73,7 @@ async def run_command(
     try:
         answer = await desk.link.ask("slash_commands", payload)
         if answer.get("text") or answer.get("blocks"):
-            hooks.apply_ack_payload(desk, desk.passes.hooks[hook.rpartition("/")[2]], answer)
+            response_urls.apply_ack_payload(desk, desk.passes.hooks[hook.rpartition("/")[2]], answer)
     except NotAcknowledged as error:
         said = f"`{word}` failed because {explain_no_answer(desk, error)}"
         desk.notice(who.id, where.id, said)
@@ -86,8 +85,8 @@ async def run_command(
     return Outcome()
 
 
-def _explain_refusal(desk: WorkspaceState, word: str, thread_ts: str | None) -> str:
-    if word not in {one.command for one in desk.manifest.commands}:
+def _explain_refusal(state: WorkspaceState, word: str, thread_ts: str | None) -> str:
+    if word not in {one.command for one in state.manifest.commands}:
         return (
             f"`{word}` is not a valid command. In Slack, all messages that start with the `/` character are "
             "interpreted as commands.\nIf you are trying to send a message and not run a command, try preceding "

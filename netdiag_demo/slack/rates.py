@@ -32,7 +32,7 @@ class RateLimits:
 
     def __init__(self, enabled: bool = True) -> None:
         self.enabled = enabled
-        self._left: dict[tuple[str, str], tuple[float, float]] = {}
+        self._buckets: dict[tuple[str, str], tuple[float, float]] = {}
 
     def wait(self, method: str, tier: str, channel: str, now: float) -> int:
         """Count the call and return 0, or return the seconds for Retry-After if it is over the limit."""
@@ -40,10 +40,10 @@ class RateLimits:
             return 0
         limits = TIERS[tier]
         key = (method, channel if tier == "message" else "")
-        left, since = self._left.get(key, (limits.burst, now))
+        left, since = self._buckets.get(key, (limits.burst, now))
         left = min(limits.burst, left + max(now - since, 0) * limits.rate)
         if left < 1:
-            self._left[key] = (left, now)
+            self._buckets[key] = (left, now)
             return ceil((1 - left) / limits.rate)
-        self._left[key] = (left - 1, now)
+        self._buckets[key] = (left - 1, now)
         return 0

@@ -26,34 +26,34 @@ def apply_ack_payload(desk: WorkspaceState, hook: ResponseUrl, body: Json) -> No
     _apply_response(desk, hook, ApiCall(body))
 
 
-def _find_target(desk: WorkspaceState, hook: ResponseUrl) -> StoredMessage:
+def _find_target(state: WorkspaceState, hook: ResponseUrl) -> StoredMessage:
     if hook.ephemeral:
-        theirs = desk.world.ephemerals.get(hook.user, ())
+        theirs = state.world.ephemerals.get(hook.user, ())
         found = next((one for one in theirs if one.ts == hook.target), None)
     else:
-        found = desk.world.message(hook.channel, hook.target or "")
+        found = state.world.message(hook.channel, hook.target or "")
     if found is None:
         raise ApiError("message_not_found")
     return found
 
 
-def _apply_response(desk: WorkspaceState, hook: ResponseUrl, call: ApiCall) -> None:
+def _apply_response(state: WorkspaceState, hook: ResponseUrl, call: ApiCall) -> None:
     if hook.target is not None and call.flag("delete_original"):
-        desk.delete(_find_target(desk, hook))
+        state.delete(_find_target(state, hook))
         return
-    given = read_message_fields(desk, call)
+    given = read_message_fields(state, call)
     if not given:
         raise ApiError("no_text")
     if hook.target is not None and call.flag("replace_original"):
         bare = {"text": "", "blocks": (), "attachments": ()}
-        desk.edit(replace(_find_target(desk, hook), **(bare | given)))
+        state.edit(replace(_find_target(state, hook), **(bare | given)))
         return
     public = call.text("response_type") == "in_channel"
-    desk.post(
+    state.post(
         StoredMessage(
-            ts=desk.mint.ts(),
+            ts=state.mint.ts(),
             channel=hook.channel,
-            user=desk.app.user_id,
+            user=state.app.user_id,
             thread_ts=call.text("thread_ts") or None,
             recipient=None if public else hook.user,
             **given,

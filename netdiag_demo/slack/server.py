@@ -8,7 +8,7 @@ from typing import Any
 
 from aiohttp import web
 
-from netdiag_demo.slack import response_urls as hooks
+from netdiag_demo.slack import response_urls
 from netdiag_demo.slack.api import METHODS
 from netdiag_demo.slack.api.call import ApiCall, ApiError, ApiMethod, check_scopes
 from netdiag_demo.slack.model import Json
@@ -71,9 +71,9 @@ def run_call(desk: WorkspaceState, name: str, token: str, call: ApiCall) -> tupl
         return 200, {"ok": False, "error": error.error, **error.extra}, {}
 
 
-def _run_method(desk: WorkspaceState, method: ApiMethod, call: ApiCall) -> Json:
-    reply = method.answer(desk, call)
-    return reply if desk.organisation is None else desk.organisation.shape_reply(method.name, reply)
+def _run_method(state: WorkspaceState, method: ApiMethod, call: ApiCall) -> Json:
+    reply = method.answer(state, call)
+    return reply if state.organisation is None else state.organisation.shape_reply(method.name, reply)
 
 
 def _find_method(name: str) -> ApiMethod:
@@ -82,16 +82,16 @@ def _find_method(name: str) -> ApiMethod:
     return METHODS[name]
 
 
-def _get_retry_after(desk: WorkspaceState, method: ApiMethod, call: ApiCall) -> int:
+def _get_retry_after(state: WorkspaceState, method: ApiMethod, call: ApiCall) -> int:
     """Return the seconds for Retry-After, from an armed fault or the method's tier, or 0 if the call may proceed."""
-    armed = desk.faults.take("rate_limit", method.name)
+    armed = state.faults.take("rate_limit", method.name)
     if armed is not None:
         return int(armed.with_.get("retry_after", 1))
-    return desk.rates.wait(method.name, method.tier, call.text("channel"), desk.mint.now())
+    return state.rates.wait(method.name, method.tier, call.text("channel"), state.mint.now())
 
 
-def _raise_armed_error(desk: WorkspaceState, name: str) -> None:
-    armed = desk.faults.take("error", name)
+def _raise_armed_error(state: WorkspaceState, name: str) -> None:
+    armed = state.faults.take("error", name)
     if armed is None:
         return
     messages = armed.with_.get("messages")
@@ -101,30 +101,30 @@ def _raise_armed_error(desk: WorkspaceState, name: str) -> None:
 
 async def handle_api_call(request: web.Request) -> web.StreamResponse:
     """Handle POST and GET /api/METHOD."""
-    desk = request.app[STATE_KEY]
+    state = request.app[STATE_KEY]
     name = request.match_info["method"]
     try:
         args = await read_arguments(request)
     except ApiError as error:
         return web.json_response({"ok": False, "error": error.error})
     token = read_bearer_token(request) or str(args.pop("token", ""))
-    if (broken := desk.faults.take("status", name)) is not None:
+    if (broken := state.faults.take("status", name)) is not None:
         status = broken.with_.get("status", 503)
-        desk.calls.append(RecordedCall(name, args, status, {}))
+        state.calls.append(RecordedCall(name, args, status, {}))
         return web.Response(status=status, text="upstream connect error")
-    if (slow := desk.faults.take("slow", name)) is not None:
+    if (slow := state.faults.take("slow", name)) is not None:
         await asyncio.sleep(slow.with_.get("seconds", 1.0))
-    status, reply, headers = run_call(desk, name, token, ApiCall(args))
-    desk.calls.append(RecordedCall(name, args, status, reply))
-    if desk.faults.take("lost_reply", name) is not None and request.transport is not None:
+    status, reply, headers = run_call(state, name, token, ApiCall(args))
+    state.calls.append(RecordedCall(name, args, status, reply))
+    if state.faults.take("lost_reply", name) is not None and request.transport is not None:
         request.transport.close()
     return web.json_response(reply, status=status, headers=headers)
 
 
 async def handle_upload(request: web.Request) -> web.Response:
     """Receive the content of a file at the URL from files.getUploadURLExternal."""
-    desk = request.app[STATE_KEY]
-    file = desk.uploads.get(request.match_info["ticket"])
+    state = request.app[STATE_KEY]
+    file = state.uploads.get(request.match_info["ticket"])
     if file is None:
         return web.Response(status=404, text="file_not_found")
     content = await request.read()
@@ -133,7 +133,7 @@ async def handle_upload(request: web.Request) -> web.Response:
         content = parts[0].file.read() if parts else b""
     binary = file.mimetype.startswith("text/") and b"\0" in content
     kind = "application/octet-stream" if binary else file.mimetype
-    desk.uploads[request.match_info["ticket"]] = replace(file, content=content, mimetype=kind)
+    state.uploads[request.match_info["ticket"]] = replace(file, content=content, mimetype=kind)
     return web.Response(text=f"OK - {len(content)}")
 
 
@@ -145,7 +145,7 @@ async def handle_response_url(request: web.Request) -> web.Response:
         return web.Response(status=400, text="invalid_payload")
     if not isinstance(body, dict):
         return web.Response(status=400, text="invalid_payload")
-    status, said = hooks.handle_response(request.app[STATE_KEY], request.match_info["id"], body)
+    status, said = response_urls.handle_response(request.app[STATE_KEY], request.match_info["id"], body)
     return web.Response(status=status, text=said)
 
 

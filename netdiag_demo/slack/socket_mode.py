@@ -53,11 +53,11 @@ class SocketModeServer:
         self.shape: Callable[[str, Json], Json] = lambda _kind, payload: payload
         """Called with each payload before it is sent. Returns what the app gets."""
         self.sent: deque[SentEnvelope] = deque(maxlen=1_000)
-        self._mint, self._faults, self._app_id = mint, faults, app_id
+        self._ids, self._faults, self._app_id = mint, faults, app_id
         self._tickets: dict[str, bool] = {}
         self._sockets: dict[web.WebSocketResponse, web.Request] = {}
         self._waiting: dict[str, asyncio.Future[Json]] = {}
-        self._turn = 0
+        self._next_socket = 0
 
     @property
     def connections(self) -> int:
@@ -66,7 +66,7 @@ class SocketModeServer:
 
     def ticket(self) -> str:
         """Create the query string of a URL for one handshake."""
-        ticket = self._mint.secret()
+        ticket = self._ids.secret()
         self._tickets[ticket] = self._faults.take("burned_ticket", "apps.connections.open") is None
         for old in list(self._tickets)[:-1_000]:
             del self._tickets[old]
@@ -120,7 +120,7 @@ class SocketModeServer:
     ) -> Json:
         """Send an envelope and return the payload of the ack. Raises NoAnswer if there is no ack in time."""
         envelope: Json = {
-            "envelope_id": self._mint.secret(32),
+            "envelope_id": self._ids.secret(32),
             "payload": self.shape(kind, payload),
             "type": kind,
             "accepts_response_payload": accepts,
@@ -128,7 +128,7 @@ class SocketModeServer:
         }
         waiting: asyncio.Future[Json] = asyncio.get_running_loop().create_future()
         self._waiting[envelope["envelope_id"]] = waiting
-        fate: Literal["acked", "timeout", "no_socket"] = "timeout"
+        status: Literal["acked", "timeout", "no_socket"] = "timeout"
         answer = None
         late = self._faults.take("delay", kind)
         if late is not None:
@@ -136,15 +136,15 @@ class SocketModeServer:
         try:
             async with asyncio.timeout(self.pace.ack):
                 if not await self._send_envelope(kind, envelope):
-                    fate = "no_socket"
+                    status = "no_socket"
                     raise NotAcknowledged("dispatch_failed")
                 answer = await waiting
-            fate = "acked"
+            status = "acked"
         except TimeoutError:
             raise NotAcknowledged("operation_timeout") from None
         finally:
             del self._waiting[envelope["envelope_id"]]
-            self.sent.append(SentEnvelope(envelope, fate, answer))
+            self.sent.append(SentEnvelope(envelope, status, answer))
             self.changed()
         return answer
 
@@ -157,7 +157,7 @@ class SocketModeServer:
             live = [socket for socket in self._sockets if not socket.closed]
             if not live:
                 return False
-            turn, self._turn = self._turn, self._turn + 1
+            turn, self._next_socket = self._next_socket, self._next_socket + 1
             try:
                 await live[turn % len(live)].send_json(envelope)
             except ConnectionError:

@@ -106,10 +106,10 @@ class WorkspaceState:
         async with self._happened:
             self._happened.notify_all()
 
-    def _is_visible(self, user: str, news: PageUpdate) -> bool:
-        if news.user is not None:
-            return news.user == user
-        return news.channel is None or any(one.id == news.channel for one in self.world.visible(user))
+    def _is_visible(self, user: str, update: PageUpdate) -> bool:
+        if update.user is not None:
+            return update.user == user
+        return update.channel is None or any(one.id == update.channel for one in self.world.visible(user))
 
     @contextmanager
     def listening(self, user: str) -> Iterator[asyncio.Queue[PageUpdate]]:
@@ -206,9 +206,9 @@ class WorkspaceState:
         """Return the direct message channel of a person and the bot. It is created if it does not exist yet."""
         id_ = "D" + user[1:]
         if id_ not in self.world.channels:
-            room = Conversation(id_, "", frozenset({user, self.app.user_id}), ConversationKind.IM)
-            world = replace(self.world, channels=with_entry(self.world.channels, id_, room))
-            self.put(world, PageUpdate("channel", json_shapes.channel_json(room, world, self.app), user=user))
+            conversation = Conversation(id_, "", frozenset({user, self.app.user_id}), ConversationKind.IM)
+            world = replace(self.world, channels=with_entry(self.world.channels, id_, conversation))
+            self.put(world, PageUpdate("channel", json_shapes.channel_json(conversation, world, self.app), user=user))
         return self.world.channels[id_]
 
     # -- payloads, trigger ids and response URLs --------------------------------------------------------------
@@ -254,10 +254,10 @@ class WorkspaceState:
         self.keeper.later(self.link.tell(whole))
 
 
-def _enqueue_update(queue: asyncio.Queue[PageUpdate], news: PageUpdate) -> None:
+def _enqueue_update(queue: asyncio.Queue[PageUpdate], update: PageUpdate) -> None:
     """Queue an update. If the queue is full, replace its contents by a single request to reload the state."""
     if queue.full():
         while not queue.empty():
             queue.get_nowait()
-        news = PageUpdate("reload", {})
-    queue.put_nowait(news)
+        update = PageUpdate("reload", {})
+    queue.put_nowait(update)

@@ -47,7 +47,7 @@ class TicketStore:
     def __init__(self, now: Callable[[], float]) -> None:
         self._now = now
         self._triggers: dict[str, TriggerId] = {}
-        self._hooks: dict[str, ResponseUrl] = {}
+        self._response_urls: dict[str, ResponseUrl] = {}
 
     def trigger(self, id_: str, user: str, view: str | None = None) -> str:
         """Register a trigger id."""
@@ -69,18 +69,18 @@ class TicketStore:
 
     def hook(self, hook: ResponseUrl) -> ResponseUrl:
         """Register a response URL."""
-        self._hooks[hook.id] = hook
-        _drop_oldest(self._hooks)
+        self._response_urls[hook.id] = hook
+        _drop_oldest(self._response_urls)
         return hook
 
     def use(self, id_: str) -> ResponseUrl | str:
         """Use a response URL once. Returns the hook, or the error code."""
-        found = self._hooks.get(id_)
+        found = self._response_urls.get(id_)
         if found is None or self._now() - found.born > HOOK_SECONDS:
             return "expired_url"
         if found.uses >= HOOK_USES:
             return "used_url"
-        self._hooks[id_] = replace(found, uses=found.uses + 1)
+        self._response_urls[id_] = replace(found, uses=found.uses + 1)
         return found
 
     def expire_triggers(self) -> None:
@@ -89,12 +89,12 @@ class TicketStore:
 
     def exhaust_hooks(self) -> None:
         """Fault: use up every response URL created so far."""
-        self._hooks = {key: replace(one, uses=HOOK_USES) for key, one in self._hooks.items()}
+        self._response_urls = {key: replace(one, uses=HOOK_USES) for key, one in self._response_urls.items()}
 
     @property
     def hooks(self) -> Mapping[str, ResponseUrl]:
         """The response URLs by id."""
-        return dict(self._hooks)
+        return dict(self._response_urls)
 
 
 def _drop_oldest(kept: dict[str, TriggerId] | dict[str, ResponseUrl]) -> None:

@@ -15,14 +15,13 @@ from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import HostReport
 from bot.core.report.request import RunRequest
 from netdiag_demo import Fleet
-from netdiag_demo.fleet import cgroups, faults
-from netdiag_demo.fleet import cpu_quota as ration
+from netdiag_demo.fleet import cgroups, cpu_quota, faults
 from netdiag_demo.fleet.instance_number import lock_instance, remove_leftovers
 from netdiag_demo.fleet.plan import INSTANCES
 from tests.lab.desk import ASKER, Desk, offered
 from tests.lab.pair import begun_anew, finding, found, masters, pair, run, seen, until
 
-REASON = ration.quota_unavailable_reason()
+REASON = cpu_quota.quota_unavailable_reason()
 pytestmark = [
     pytest.mark.parts("vrrp"),
     pytest.mark.skipif(REASON is not None, reason=f"no VRRP pair with a CPU quota on this machine: {REASON}"),
@@ -119,7 +118,7 @@ async def check_refusal_without_a_realtime_budget(here: Desk, pid: int) -> None:
     hosts = await seen(here, ("gw-1", "vrrp-starved"))
     assert "cpu.rt_runtime_us is 0" in str(finding(hosts, "gw-1", "vrrp-starved"))
     assert not hosts["gw-1"]["proposals"]
-    await here.fleet.sh("gw-1", f"echo {ration.REALTIME} >{budget}")
+    await here.fleet.sh("gw-1", f"echo {cpu_quota.REALTIME} >{budget}")
 
 
 async def offering(here: Desk) -> HostReport | None:
@@ -178,15 +177,15 @@ async def test_nothing_of_the_quota_is_left_when_it_is_healed(here: Desk) -> Non
 
 def groups(instance: int) -> list[Path]:
     """Return the control groups with a quota that this fleet has created."""
-    found, home = ration.find_cpu_hierarchy(), cgroups.get_fleet_group(instance)
+    found, home = cpu_quota.find_cpu_hierarchy(), cgroups.get_fleet_group(instance)
     if found is not None:
         return list(found[1].glob(f"netdiag-demo-{instance}-*"))
-    return [] if home is None else list(home.glob(f"*/{ration.QUOTA_GROUP}"))
+    return [] if home is None else list(home.glob(f"*/{cpu_quota.QUOTA_GROUP}"))
 
 
 def test_what_a_killed_fleet_left_of_a_quota_is_cleared_by_the_next(sleeper: int) -> None:
     claim = next(found for number in reversed(range(INSTANCES)) if (found := lock_instance(number)) is not None)
-    found = ration.find_cpu_hierarchy()
+    found = cpu_quota.find_cpu_hierarchy()
     if found is None:
         claim.release()
         pytest.skip("version 2: it goes with the fleet's own group")

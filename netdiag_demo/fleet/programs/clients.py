@@ -108,38 +108,38 @@ def write_counts(served: int, failed: int) -> None:
 def dial_repeatedly(address: Address, count: int) -> None:
     """Simulate `count` clients forever. A request fails unless it connects in time and gets the status 200."""
     lines = selectors.DefaultSelector()
-    customers = [SimulatedClient(time.monotonic() + random.random()) for _ in range(count)]  # noqa: S311 - a load, no secret
+    clients = [SimulatedClient(time.monotonic() + random.random()) for _ in range(count)]  # noqa: S311 - timing jitter
     started, told = time.monotonic(), False
     counts = {"served": 0, "failed": 0}
 
-    def rest(customer: SimulatedClient, *, served: bool = False) -> None:
+    def rest(client: SimulatedClient, *, served: bool = False) -> None:
         counts["served" if served else "failed"] += 1
-        if customer.line is not None:
-            lines.unregister(customer.line)
-            customer.line.close()
-        customer.line, customer.through = None, False
-        customer.until = time.monotonic() + random.uniform(0.1, 0.4)  # noqa: S311 - a load, no secret
+        if client.line is not None:
+            lines.unregister(client.line)
+            client.line.close()
+        client.line, client.through = None, False
+        client.until = time.monotonic() + random.uniform(0.1, 0.4)  # noqa: S311 - timing jitter
 
-    def call(customer: SimulatedClient) -> None:
-        customer.line = socket.socket()
-        customer.line.setblocking(False)
-        customer.line.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, UNACKNOWLEDGED_MS)
-        customer.line.connect_ex(address)
-        customer.until = time.monotonic() + CONNECT
-        lines.register(customer.line, selectors.EVENT_WRITE, customer)
+    def call(client: SimulatedClient) -> None:
+        client.line = socket.socket()
+        client.line.setblocking(False)
+        client.line.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, UNACKNOWLEDGED_MS)
+        client.line.connect_ex(address)
+        client.until = time.monotonic() + CONNECT
+        lines.register(client.line, selectors.EVENT_WRITE, client)
 
-    def hear(customer: SimulatedClient, line: socket.socket) -> None:
-        if customer.through or line.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR):
+    def hear(client: SimulatedClient, line: socket.socket) -> None:
+        if client.through or line.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR):
             answer = b""
             with contextlib.suppress(OSError):
                 answer = line.recv(4096)
-            rest(customer, served=answer.split()[1:2] == [b"200"])
+            rest(client, served=answer.split()[1:2] == [b"200"])
             return
-        customer.through = True
-        customer.until = time.monotonic() + ANSWER
+        client.through = True
+        client.until = time.monotonic() + ANSWER
         with contextlib.suppress(OSError):
             line.send(b"GET / HTTP/1.1\r\nHost: shop.example\r\n\r\n")
-        lines.modify(line, selectors.EVENT_READ, customer)
+        lines.modify(line, selectors.EVENT_READ, client)
 
     looked = started
     while True:
@@ -150,11 +150,11 @@ def dial_repeatedly(address: Address, count: int) -> None:
             time.sleep(TICK / 4)
             continue
         looked = now
-        for customer in customers:
-            if customer.until < now:
-                call(customer) if customer.line is None else rest(customer)
+        for client in clients:
+            if client.until < now:
+                call(client) if client.line is None else rest(client)
         write_counts(**counts)
-        if not told and now > started + 1.0 and sum(customer.through for customer in customers) >= min(count, 128):
+        if not told and now > started + 1.0 and sum(client.through for client in clients) >= min(count, 128):
             report_ready()
             told = True
 
@@ -180,10 +180,10 @@ def leak_connections(address: Address, count: int, more: int) -> None:
     After that it stops, so that restarting the server solves the problem for good.
     """
     for number in range(count + more):
-        for way in (connect_and_close, connect_and_reset):
+        for method in (connect_and_close, connect_and_reset):
             while True:
                 try:
-                    way(address)
+                    method(address)
                     break
                 except OSError:
                     time.sleep(RETRY)

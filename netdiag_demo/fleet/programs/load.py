@@ -182,9 +182,9 @@ def talk(address: str, port: str) -> None:
             caller.recv(64)
             for _ in range(100):
                 caller.sendall(bytes(MESSAGE_BYTES))
-                heard = 0
-                while heard < MESSAGE_BYTES:
-                    heard += len(caller.recv(65536)) or MESSAGE_BYTES
+                received = 0
+                while received < MESSAGE_BYTES:
+                    received += len(caller.recv(65536)) or MESSAGE_BYTES
         time.sleep(0.05)
 
 

@@ -38,10 +38,10 @@ class SlowServer:
         """Answer the clients that wait, at most this many."""
         for _ in range(most):
             try:
-                customer, _ = self.listener.accept()
-                customer.setblocking(False)
-                self.leaving.append((time.monotonic() + FAREWELL, customer))
-                customer.send(ANSWER)
+                client, _ = self.listener.accept()
+                client.setblocking(False)
+                self.leaving.append((time.monotonic() + FAREWELL, client))
+                client.send(ANSWER)
             except BlockingIOError:
                 return  # no client is waiting
             except OSError:

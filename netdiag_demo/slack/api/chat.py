@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Any
 
 from bot.blockkit import TEXT_MAX, UPDATE_TEXT_MAX, find_violations
-from netdiag_demo.slack import blocks as kit
+from netdiag_demo.slack import blocks as block_kit
 from netdiag_demo.slack.api.call import (
     ApiCall,
     ApiError,
@@ -14,7 +14,7 @@ from netdiag_demo.slack.api.call import (
     read_blocks,
     require_membership,
 )
-from netdiag_demo.slack.json_shapes import message_json as shown
+from netdiag_demo.slack.json_shapes import message_json
 from netdiag_demo.slack.model import Conversation, ConversationKind, Json, StoredMessage
 from netdiag_demo.slack.state import WorkspaceState
 
@@ -51,7 +51,7 @@ def read_message_fields(desk: WorkspaceState, call: ApiCall, too_long: str | Non
     blocks = [{"type": "markdown", "text": markdown}] if markdown else read_blocks(call, too_long)
     given: dict[str, Any] = {}
     if blocks is not None:
-        given["blocks"] = kit.normalize_blocks(blocks, desk.mint.short)
+        given["blocks"] = block_kit.normalize_blocks(blocks, desk.mint.short)
     if (attachments := _read_attachments(call)) is not None:
         given["attachments"] = tuple(attachments)
     if (metadata := _read_metadata(call)) is not None:
@@ -61,12 +61,12 @@ def read_message_fields(desk: WorkspaceState, call: ApiCall, too_long: str | Non
     return given
 
 
-def _find_parent_ts(desk: WorkspaceState, call: ApiCall, where: Conversation) -> str | None:
+def _find_parent_ts(state: WorkspaceState, call: ApiCall, where: Conversation) -> str | None:
     """Return the ts of the parent message. As on Slack, the ts of a reply selects the parent of that reply."""
     wanted = call.text("thread_ts")
     if not wanted:
         return None
-    parent = desk.world.message(where.id, wanted)
+    parent = state.world.message(where.id, wanted)
     if parent is None:
         raise ApiError("cannot_reply_to_message")
     return parent.thread_ts or parent.ts
@@ -102,7 +102,7 @@ def post_message(desk: WorkspaceState, call: ApiCall) -> Json:
     return {
         "channel": where.id,
         "ts": message.ts,
-        "message": shown(message, desk.world, desk.app, metadata=True),
+        "message": message_json(message, desk.world, desk.app, metadata=True),
     }
 
 
@@ -124,12 +124,12 @@ def post_ephemeral(desk: WorkspaceState, call: ApiCall) -> Json:
     return {"message_ts": message.ts}
 
 
-def _find_own_message(desk: WorkspaceState, call: ApiCall, error: str) -> StoredMessage:
-    where = find_conversation(desk, call)
-    found = desk.world.message(where.id, call.text("ts"))
+def _find_own_message(state: WorkspaceState, call: ApiCall, error: str) -> StoredMessage:
+    where = find_conversation(state, call)
+    found = state.world.message(where.id, call.text("ts"))
     if found is None:
         raise ApiError("message_not_found")
-    if found.user != desk.app.user_id:
+    if found.user != state.app.user_id:
         raise ApiError(error)
     return found
 
@@ -153,7 +153,7 @@ def update_message(desk: WorkspaceState, call: ApiCall) -> Json:
         "channel": new.channel,
         "ts": new.ts,
         "text": new.text,
-        "message": shown(new, desk.world, desk.app, metadata=True),
+        "message": message_json(new, desk.world, desk.app, metadata=True),
     }
 
 

@@ -58,8 +58,8 @@ def open_direct_message(desk: WorkspaceState, call: ApiCall) -> Json:
     if users[0] not in desk.world.people:
         raise ApiError("user_not_found")
     already = "D" + users[0][1:] in desk.world.channels
-    room = desk.im(users[0])
-    return {"no_op": already, "already_open": already, "channel": {"id": room.id}}
+    conversation = desk.im(users[0])
+    return {"no_op": already, "already_open": already, "channel": {"id": conversation.id}}
 
 
 def join_channel(desk: WorkspaceState, call: ApiCall) -> Json:

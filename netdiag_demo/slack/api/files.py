@@ -6,7 +6,7 @@ As on Slack, this takes three steps: request an upload URL, send the content the
 import mimetypes
 from dataclasses import replace
 
-from netdiag_demo.slack import blocks as kit
+from netdiag_demo.slack import blocks as block_kit
 from netdiag_demo.slack import json_shapes
 from netdiag_demo.slack.api.call import ApiCall, ApiError, ApiMethod, find_conversation, read_blocks, require_membership
 from netdiag_demo.slack.model import FILES_MAX, Json, StoredFile, StoredMessage, with_entry
@@ -81,7 +81,7 @@ def complete_upload(desk: WorkspaceState, call: ApiCall) -> Json:
                 channel=where.id,
                 user=desk.app.user_id,
                 text=call.text("initial_comment"),
-                blocks=kit.normalize_blocks(blocks or (), desk.mint.short),
+                blocks=block_kit.normalize_blocks(blocks or (), desk.mint.short),
                 files=tuple(file.id for file in files),
                 thread_ts=thread or None,
             )

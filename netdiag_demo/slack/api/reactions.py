@@ -10,14 +10,14 @@ from netdiag_demo.slack.state import WorkspaceState
 _EMOJI_NAME = re.compile(r"[a-z0-9_+'-]{1,100}(::skin-tone-[2-6])?")
 
 
-def _find_message(desk: WorkspaceState, call: ApiCall) -> tuple[StoredMessage, str]:
+def _find_message(state: WorkspaceState, call: ApiCall) -> tuple[StoredMessage, str]:
     name = call.text("name").strip(":")
     if not _EMOJI_NAME.fullmatch(name):
         raise ApiError("invalid_name")
     if not call.text("timestamp"):
         raise ApiError("no_item_specified")
-    where = find_conversation(desk, call)
-    found = desk.world.message(where.id, call.text("timestamp"))
+    where = find_conversation(state, call)
+    found = state.world.message(where.id, call.text("timestamp"))
     if found is None:
         raise ApiError("message_not_found")
     return found, name

@@ -3,7 +3,7 @@
 from typing import Any
 
 from bot.blockkit import find_violations
-from netdiag_demo.slack import blocks as kit
+from netdiag_demo.slack import blocks as block_kit
 from netdiag_demo.slack import json_shapes
 from netdiag_demo.slack.api.call import ApiCall, ApiError, ApiMethod, raise_violations
 from netdiag_demo.slack.model import VIEWS_IN_STACK, Json, View
@@ -19,7 +19,7 @@ def validate_view(desk: WorkspaceState, view: Any, kinds: tuple[str, ...]) -> Js
         said = f"[ERROR] must be one of: {', '.join(kinds)} [json-pointer:/view/type]"
         raise ApiError("invalid_arguments", response_metadata={"messages": [said]})
     raise_violations(find_violations(view), "invalid_arguments")
-    return {**view, "blocks": list(kit.normalize_blocks(view["blocks"], desk.mint.short))}
+    return {**view, "blocks": list(block_kit.normalize_blocks(view["blocks"], desk.mint.short))}
 
 
 def create_view(desk: WorkspaceState, user: str, body: Json, under: View | None = None) -> View:
@@ -34,19 +34,19 @@ def replace_body(desk: WorkspaceState, old: View, body: Json) -> View:
     return View(old.id, old.user, body, _create_hash(desk), old.root_id, old.previous_id)
 
 
-def _create_hash(desk: WorkspaceState) -> str:
-    return f"{int(desk.mint.now())}.{desk.mint.secret(8)}"
+def _create_hash(state: WorkspaceState) -> str:
+    return f"{int(state.mint.now())}.{state.mint.secret(8)}"
 
 
-def _use_trigger_id(desk: WorkspaceState, call: ApiCall) -> TriggerId:
-    found = desk.passes.exchange(call.text("trigger_id"))
+def _use_trigger_id(state: WorkspaceState, call: ApiCall) -> TriggerId:
+    found = state.passes.exchange(call.text("trigger_id"))
     if isinstance(found, str):
         raise ApiError(found)
     return found
 
 
-def _format_reply(desk: WorkspaceState, view: View) -> Json:
-    return {"view": json_shapes.view_json(view, desk.world, desk.app, kit.build_state(view.blocks))}
+def _format_reply(state: WorkspaceState, view: View) -> Json:
+    return {"view": json_shapes.view_json(view, state.world, state.app, block_kit.build_state(view.blocks))}
 
 
 def open_modal(desk: WorkspaceState, call: ApiCall) -> Json:
