@@ -145,6 +145,12 @@ def test_a_log_rewritten_by_somebody_without_the_key_is_found() -> None:
     assert verdict(LOG, tuple(sign(entry, STRANGER) for entry in LOG)) == ("tampered", 1)
 
 
+def test_an_anchor_that_another_key_signed_is_reported_as_tampering() -> None:
+    assert verdict(LOG, anchored=[sign(LOG[3])]) == ("ok", None)
+    assert verdict(LOG, anchored=[replace(HEADS[3], signature="")]) == ("ok", None)
+    assert verdict(LOG, anchored=[sign(LOG[3], STRANGER)]) == ("tampered", 4)
+
+
 def test_another_logs_entries_and_heads_do_not_fit() -> None:
     other = log(epoch=OTHER)
     assert verdict(other) == ("tampered", 1)

@@ -394,6 +394,11 @@ def test_the_requester_may_withdraw_though_no_approver() -> None:
     assert (record.denied_by, record.reason) == ("dave", "denied by dave")
 
 
+@pytest.mark.parametrize("fault", FAULTS)
+def test_a_requester_who_is_no_longer_a_full_member_cannot_withdraw(fault: str) -> None:
+    assert fault in declined(approval.deny_change(proposed(), slack(DAVE, fault=fault), "", ground()))
+
+
 def test_a_vote_can_be_taken_back_from_any_account_until_the_claim() -> None:
     record = moved(approval.revoke_vote(approved(), terminal("alice"), ground()))
     assert (record.state, record.votes) == (ChangeState.PENDING, ())
@@ -536,6 +541,14 @@ def test_a_looser_policy_does_not_loosen_what_was_asked_of_a_change() -> None:
     loose = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), RuleApproval(1, ("net-oncall",), 900)),))
     first = moved(approval.approve_change(high(), slack(ALICE), ground(policy=loose)))
     assert first.state is ChangeState.PENDING
+
+
+def test_a_looser_policy_does_not_make_up_for_a_vote_that_no_longer_counts() -> None:
+    loose = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), RuleApproval(1, ("net-oncall",), 900)),))
+    record = approved(high(), slack(ALICE), slack(BOB))
+    standings = {**FRESH, slack(BOB).actor.key: slack(BOB, fault="deactivated")}
+    after = moved(approval.claim_change(record, standings, ground(policy=loose), owner="one"))
+    assert (after.state, after.people, [vote.person for vote in after.votes]) == (ChangeState.PENDING, 2, ["alice"])
 
 
 def test_nothing_is_claimed_after_its_time_or_under_the_kill_switch() -> None:

@@ -66,6 +66,20 @@ def test_a_rule_for_some_actions_is_passed_over_by_others() -> None:
     assert isinstance(need(replace(POLICY, rules=rules)), ApprovalRequirement)
 
 
+@pytest.mark.parametrize("order", [1, -1])
+def test_one_approval_of_several_steps_takes_the_most_people_the_shortest_time_and_the_narrowest_groups(
+    order: int,
+) -> None:
+    policy = replace(POLICY, groups={**POLICY.groups, "developers": ApproverGroup(("dave",))})
+    steps = [
+        ApprovalRequirement(2, ("net-oncall", "developers"), 1800, ""),
+        ApprovalRequirement(1, ("net-oncall",), 600, ""),
+    ]
+    combined = access.combine_requirements(policy, steps[::order])
+    assert isinstance(combined, ApprovalRequirement)
+    assert (combined.people, combined.ttl, combined.groups) == (2, 600, ("net-oncall",))
+
+
 def test_a_change_that_cannot_be_undone_is_as_strict_as_a_high_risk() -> None:
     asked = need(POLICY, Risk.LOW, reversible=False)
     assert isinstance(asked, ApprovalRequirement)
