@@ -1,0 +1,191 @@
+"""Every threshold of a shipped playbook has a case just below and just above it, in `thresholds.yaml`.
+
+A threshold is a number or a numeric parameter that decides whether a finding is reported, its severity, or an offer.
+Comparisons with zero ("is there any") and tests for equality (codes, flags) are left to the playbooks' own cases.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from bot.core.cel.expression import Expression
+from bot.core.cel.variables import VariableValues
+from bot.core.diagnosis.checks import CheckedItem, evaluate_items
+from bot.core.playbook.params import bind_parameters
+from bot.core.playbook.playbook import FindingCheck, OfferRule
+from bot.core.visit.probe import Unknown
+from tests.playbooks.shipped import SPECS, load_shipped
+
+TABLES = yaml.load(Path(__file__).with_name("thresholds.yaml").read_text(), yaml.CSafeLoader)
+FINDINGS = {finding.id: name for name, spec in SPECS.items() for finding in spec.findings}
+
+NETNS = "ns"
+FUNCTIONS = {
+    "counter": ("tcp_ext", "namespaces", NETNS, "value"),
+    "delta": ("tcp_ext", "namespaces", NETNS, "delta"),
+    "rate": ("tcp_ext", "namespaces", NETNS, "rate"),
+    "sysctl": ("sysctl_net", "namespaces", NETNS),
+}
+"""Where the functions of playbooks read their values."""
+
+NUMBER = re.compile(
+    r"""
+    "(?:\\.|[^"\\])*" | '[^']*'                   # text
+    | [=!]=\ \d+ | max\(1,                        # a code, or a guard against division by zero
+    | (?<![\w.]) (?P<number> \d+ (?:\.\d+)? )
+    """,
+    re.VERBOSE,
+)
+
+
+def load_check(finding: str) -> tuple[FindingCheck, Mapping[str, Any]]:
+    """Return a check, and the defaults of its playbook's parameters."""
+    playbook = load_shipped()[FINDINGS[finding]]
+    return next(check for check in playbook.checks if check.id == finding), bind_parameters(playbook, {})
+
+
+def substitute(value: Any, number: float) -> Any:
+    """Replace each `X` with the number, and each `{copies, of}` with a list."""
+    if isinstance(value, list):
+        return [substitute(item, number) for item in value]
+    if isinstance(value, dict):
+        filled = {key: substitute(item, number) for key, item in value.items()}
+        return [filled.get("of", {})] * filled["copies"] if "copies" in filled else filled
+    return number if value == "X" else value
+
+
+def build_variables(given: Mapping[str, Any], number: float) -> dict[str, Any]:
+    variables: dict[str, Any] = {"id": NETNS}
+    for key, value in given.items():
+        function, _, name = key.removesuffix(")").partition("(")
+        *parents, last = (*FUNCTIONS[function], name) if name else key.split(".")
+        place = variables
+        for parent in parents:
+            place = place.setdefault(parent, {})
+        place[last] = substitute(value, number)
+    return variables
+
+
+def list_steps(offer: OfferRule | None) -> list[OfferRule]:
+    return [offer, *list_steps(offer.then)] if offer else []
+
+
+def describe_finding(row: CheckedItem) -> Iterator[str]:
+    """Yield the severity and the state of each offered step, as far as the given values decide them."""
+    for severity, condition in row.check.rungs:
+        if (truth := condition.truth(row.world)) is not False:
+            yield severity.value if truth is True else "undecided severity"
+            break
+    else:
+        yield row.check.otherwise.value
+    number = 0
+    for offer in row.check.offers:
+        truth = True
+        for step in list_steps(offer):
+            number += 1
+            truth = step.when.truth(row.world) if truth is True and step.when else truth
+            if not isinstance(truth, Unknown):
+                yield f"offer {number}" if truth else f"no offer {number}"
+
+
+def evaluate(check: FindingCheck, variables: Mapping[str, Any]) -> list[str]:
+    """Evaluate a check on one item. A given value takes the place of the `let` of the same name."""
+    lets = {name: let for name, let in check.lets.items() if name not in variables}
+    for row in evaluate_items(replace(check, each=None, names=(), scope={}, lets=lets), VariableValues(variables)):
+        assert isinstance(row, CheckedItem)
+        if isinstance(row.truth, Unknown):
+            return ["undecided" if row.truth.applies else "not applicable", row.truth.reason]
+        return list(describe_finding(row))
+    return ["healthy"]
+
+
+def find_failures(check: FindingCheck, params: Mapping[str, Any]) -> Iterator[str]:
+    table = TABLES.get(check.id, {})
+    for pair in table.get("pairs", ()):
+        given = {key: value for key, value in pair.items() if isinstance(key, str)}
+        sides = {key: value for key, value in pair.items() if key not in given}
+        assert len(sides) == len(set(sides.values())) == 2, f"expected two numbers with different results: {pair}"
+        for number, expected in sides.items():
+            variables = build_variables({**table.get("given", {}), **given}, number)
+            if expected not in (results := evaluate(check, {**variables, "params": params})):
+                yield f"{given} with X = {number}: expected {expected}, got {results}"
+
+
+def list_deciding_expressions(check: FindingCheck) -> list[Expression]:
+    """Return the conditions of a check, and every `let` that they use."""
+    offers = (step.when for offer in check.offers for step in list_steps(offer))
+    conditions = (check.where, check.when, *(condition for _, condition in check.rungs), *offers)
+    found = [condition.expression for condition in conditions if condition] + ([check.each] if check.each else [])
+    for name, let in reversed(list(check.lets.items())):  # a `let` can only use earlier ones
+        if any(name in expression.names for expression in found):
+            found.append(let)
+    return found
+
+
+def replace_source(value: Any, old: Expression, source: str) -> Any:
+    """Copy a check, or a part of it, with another source for one of its expressions."""
+    if value is old:
+        return replace(old, source=source)
+    if isinstance(value, tuple):
+        return tuple(replace_source(item, old, source) for item in value)
+    if isinstance(value, Mapping):
+        return {key: replace_source(item, old, source) for key, item in value.items()}
+    parts = [
+        name for name in ("lets", "where", "when", "rungs", "offers", "then", "expression") if hasattr(value, name)
+    ]
+    changed = {name: replace_source(getattr(value, name), old, source) for name in parts}
+    return replace(value, **changed) if changed else value
+
+
+def list_neighbours(number: float) -> tuple[float, float]:
+    return (number - 1, number + 1) if isinstance(number, int) else (number * 0.99, number * 1.01)
+
+
+def move_thresholds(
+    check: FindingCheck, params: Mapping[str, Any]
+) -> Iterator[tuple[str, FindingCheck, Mapping[str, Any]]]:
+    """Yield the check with each threshold moved down and up: an integer by 1, any other number by 1%."""
+    expressions = list_deciding_expressions(check)
+    exempt = TABLES.get(check.id, {}).get("exempt", {})
+    for expression in expressions:
+        source = " ".join(expression.source.split())
+        spans = [range(*found.span()) for text in exempt for found in re.finditer(re.escape(text), source)]
+        for found in NUMBER.finditer(source):
+            number = yaml.safe_load(found["number"] or "0")
+            if number and not any(found.start() in span for span in spans):
+                before, after = source[: found.start()], source[found.end() :]
+                for moved in list_neighbours(number):
+                    label = f"{before[-40:]}[{number} → {moved:g}]{after[:20]}"
+                    yield label, replace_source(check, expression, f"{before}{moved}{after}"), params
+    used = {name for expression in expressions for name in re.findall(r"\bparams\.(\w+)", expression.source)}
+    for name in sorted(used):
+        if type(params[name]) in (int, float):
+            for moved in list_neighbours(params[name]):
+                yield f"params.{name} [{params[name]} → {moved:g}]", check, {**params, name: moved}
+
+
+@pytest.mark.parametrize("finding", TABLES)
+def test_the_result_changes_at_each_threshold(finding: str) -> None:
+    assert list(find_failures(*load_check(finding))) == []
+
+
+@pytest.mark.parametrize("playbook", SPECS)
+def test_moving_any_threshold_fails_a_pair(playbook: str) -> None:
+    unnoticed = [
+        f"{finding.id}: {label}"
+        for finding in SPECS[playbook].findings
+        for label, check, params in move_thresholds(*load_check(finding.id))
+        if not any(find_failures(check, params))
+    ]
+    assert not unnoticed, "add a pair to thresholds.yaml for:\n" + "\n".join(unnoticed)
+
+
+def test_every_exemption_matches_an_expression() -> None:
+    for finding, table in TABLES.items():
+        sources = [" ".join(one.source.split()) for one in list_deciding_expressions(load_check(finding)[0])]
+        assert [text for text in table.get("exempt", {}) if not any(text in source for source in sources)] == []

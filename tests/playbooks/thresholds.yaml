@@ -1,0 +1,652 @@
+# A case on each side of every threshold of the shipped playbooks, by finding id. test_thresholds.py runs them.
+#
+# pairs:  Each has input values, in which X varies, and the expected result for two values of X: healthy, undecided,
+#         not applicable, a severity, "offer N" or "no offer N". Offers count from 1, and each `then` step counts.
+# given:  Input values for all pairs of the finding.
+# exempt: Parts of an expression whose numbers cannot be tested this way, each with the reason.
+#
+# An input is a path in the facts or the item (`t.entries`), a `let` name, or what a function returns for the namespace
+# "ns" (`rate(IpFragFails)`). `{copies: 3, of: ITEM}` is a list. Parameters have their defaults.
+
+# acceptors
+acceptor-blocked:
+  given: {queues: [{}], a.stopped: false}
+  pairs:
+    - {a.threads: 10, a.blocked: X, 4: healthy, 5: critical}
+acceptor-throttled:
+  pairs:
+    - {queues: [{}], a.throttled: X, 1: healthy, 2: warning}
+accept-queues-uneven:
+  given: {q.recv_q: 129, q.send_q: 128}
+  pairs:
+    - {alike: {copies: X}, full: 1, 1: healthy, 2: warning}
+    - {alike: {copies: 10}, full: X, 5: warning, 6: healthy}
+  exempt:
+    alike.size() > 1: implied by the last term, since this queue is one of the full ones
+
+# certificates
+certificate-ends:
+  given: {l.self_signed: false, l.name: shop.example, l.days: 365.0, l.days_left: X}
+  pairs:
+    - {13.99: warning, 14.01: healthy}
+    - {l.days: 6.0, 0.999: warning, 1.001: info}
+    - {-0.01: critical, 0.01: warning}
+
+# clock
+clock-skewed:
+  given: {clock.offset: X}
+  pairs:
+    - {0.0999: healthy, 0.1001: warning}
+    - {-0.0999: healthy, -0.1001: warning}
+    - {0.999: warning, 1.001: critical}
+clock-differs:
+  given: {clock.ahead: X, clock.within: 1.0}
+  pairs:
+    - {2.99: healthy, 3.01: warning}
+    - {-2.99: healthy, -3.01: warning}
+    - {30.9: warning, 31.1: critical}
+
+# conntrack
+conntrack-full:
+  given: {limit: 1000, buckets: 1000, losing: false, t.entries: 1000, t.entries_before: 1000,
+          kernel_tables.cpus: [{}], kernel_tables.mem_available: 1000000000}
+  pairs:
+    - {t.entries: X, 979: healthy, 980: critical}
+    - {t.entries_before: X, 979: healthy, 980: critical}
+    - {losing: true, t.entries: X, 899: healthy, 900: critical}
+    - {kernel_tables.mem_available: X, 6406399: no offer 1, 6406400: offer 1}  # 1,001 entries of 320 bytes are 5%
+    - {buckets: X, 249: no offer 1, 250: offer 1}
+conntrack-near-full:
+  given: {limit: 1000, t.entries: 950, t.entries_before: 950}
+  pairs:
+    - {t.entries: X, 899: healthy, 900: warning}
+    - {t.entries_before: X, 899: healthy, 900: warning}
+conntrack-insert-races:
+  pairs:
+    - {t.value.insert_failed: 9, t.rate.insert_failed: X, 0.499: healthy, 0.5: warning}
+
+# dns
+dns-server-slow:
+  pairs:
+    - {s.answered: true, s.milliseconds: X, 1000: healthy, 1001: warning}
+dns-configuration:
+  given: {resolver: {servers: [{}], search: [], options: [], configured: true, unnamed: false}}
+  pairs:
+    - {resolver.servers: {copies: X}, 3: healthy, 4: info}
+    - {resolver.search: {copies: X, of: example}, 6: healthy, 7: info}
+    - {resolver.options: ["ndots:5"], resolver.search: {copies: X, of: example}, 3: healthy, 4: info}
+
+# expected-paths
+expected-path-slow:
+  given: {p.milliseconds: X}
+  pairs:
+    - {p.usual: null, 899.0: healthy, 900.0: warning}
+    - {p.usual: 1.0, 49.9: healthy, 50.0: warning}
+    - {p.usual: 100.0, 499.0: healthy, 500.0: warning}
+
+# files
+file-table-near-full:
+  given: {kernel_tables.machine: true, kernel_tables.files: {allocated: X, most: 1000}}
+  pairs:
+    - {849: healthy, 850: warning}
+    - {949: warning, 950: critical}
+
+# flows
+ipvs-udp-flow-kept:
+  pairs:
+    - {f.removed: false, f.idle: X, 10: warning, 11: healthy}
+
+# forwarding
+forwarding-off:
+  pairs:
+    - {r.forwards4: false, guests: 1, tried: true, rate(IpInAddrErrors): X, 0.999: warning, 1.0: critical}
+interface-not-forwarding:
+  given: {r: {forwards4: true, guests4: [web], in_the_way: [eth0]}, delta(IpInAddrErrors): 2}
+  pairs:
+    - {rate(IpInAddrErrors): X, 0.999: warning, 1.0: critical}
+others-not-forwarded:
+  given: {r: {forwards4: false, netns_label: host}, senders: [web-1]}
+  pairs:
+    - {rate(IpInAddrErrors): X, 0.999: healthy, 1.0: critical}
+packets-not-forwarded:
+  given: {r: {forwards4: false, netns_label: host, guests4: []}, routes.namespaces.ns.interfaces: [eth0, eth1],
+          rate(IpInAddrErrors): 10.0, rate(IpInReceives): 10.0}
+  pairs:
+    - {rate(IpInAddrErrors): X, 0.999: healthy, 1.0: info}
+    - {rate(IpInAddrErrors): X, 4.99: info, 5.0: warning}
+    - {rate(IpInReceives): X, 30.0: warning, 30.1: info}
+    - {routes.namespaces.ns.interfaces: {copies: X, of: eth0}, 1: info, 2: warning}
+
+# gateway
+gateway-silent:
+  pairs:
+    - {own: false, h.default: true, h.asked_ago: X, 60: critical, 60.1: info}
+gateway-differs-from-peers:
+  given: {gateway: 10.0.0.1, mine: "02:00:00:00:00:01"}
+  pairs:
+    - {near: {copies: 10}, differing: {copies: X}, 5: healthy, 6: warning}
+
+# interfaces
+interface-down:
+  given: {l: {admin_up: true, physical: true, carrier: false, master: ""}, used: false}
+  pairs:
+    - {l.carrier_changes: X, 1: healthy, 2: info}
+overlay-mtu-too-large:
+  given: {t.admin_up: true, t.mtu: X, carriers: [{mtu: 1500}]}
+  pairs:
+    - {t.kind: wireguard, t.name: wg0, 1440: healthy, 1441: warning}
+    - {t.kind: vxlan, t.name: vxlan0, 1450: healthy, 1451: warning}
+    - {t.kind: "", t.name: gre1, 1476: healthy, 1477: warning}
+    - {t.kind: "", t.name: tunl0, 1480: healthy, 1481: warning}
+device-leaked:
+  pairs:
+    - {kernel_log.events: [{kind: device-held, last_seconds_ago: X}], 299.0: warning, 301.0: healthy}
+checksums-fail:
+  pairs:
+    - {kernel_log.events: [{kind: checksum, last_seconds_ago: X}], 3599.0: warning, 3601.0: healthy}
+
+# ipvs
+ipvs-stale-real-server:
+  given: {rs: {weight: 1, others_weighted: 1, syn_recv: 0, established: 0, refused: 0, sibling_accepts: true},
+          vetoed: false, unexpected: true, lacking: false, another_port: false}
+  pairs:
+    - {rs.syn_recv: X, 4: healthy, 5: critical}
+    - {rs.refused: X, 1: healthy, 2: critical}
+ipvs-blackhole-real-server:
+  given: {rs.established: 0}
+  pairs:
+    - {rs.syn_recv: X, rs.entries: X, 4: healthy, 5: critical}
+    - {rs.syn_recv: X, rs.entries: 100, 50: healthy, 51: critical}
+ipvs-real-server-refuses:
+  pairs:
+    - {rs: {weight: 1, accepted: 0, refused: X}, 1: healthy, 2: critical}
+ipvs-tcpfin-timeout-long:
+  given: {table: {states: {FIN_WAIT: 100}, entries: 100, tcpfin: 900}}
+  pairs:
+    - {table.states.FIN_WAIT: X, 99: healthy, 100: warning}
+    - {table.entries: X, 500: warning, 501: healthy}
+    - {table.tcpfin: X, 120: healthy, 121: warning}
+    - {table.states.FIN_WAIT: 1000, table.entries: 1000, table.tcpfin: X, 60: healthy, 61: warning}
+    - {table.states.FIN_WAIT: X, table.entries: 1000, table.tcpfin: 120, 999: healthy, 1000: warning}
+ipvs-differs-from-peers:
+  given:
+    vs: {netns: ns, service: web}
+    ipvs: {members: {web: {weighted: [a, b], every: [a, b]}}, real_servers: [], suspects: []}
+    theirs: {copies: 3, of: &director {weighted: [a], every: [a]}}
+    meant: []
+  pairs:
+    - {theirs: {copies: X, of: *director}, 2: not applicable, 3: warning}
+    - ipvs.suspects:
+        - &suspect {netns: ns, service: web, address: b, accepted: 0, other_ports: [], port_disagrees: false,
+                    refused: X, sibling_accepts: true, syn_recv: 0, established: 0}
+      1: warning
+      2: critical
+    - {ipvs.suspects: [{<<: *suspect, refused: 0, syn_recv: X}], 4: warning, 5: critical}
+
+# kernel-log
+table-was-full:
+  pairs:
+    - {e: {kind: conntrack-full, last_seconds_ago: X}, 599.0: warning, 601.0: healthy}
+listener-was-flooded:
+  pairs:
+    - {e: {kind: syn-flood, last_seconds_ago: X}, 3599.0: info, 3601.0: healthy}
+network-loop:
+  pairs:
+    - {e: {kind: own-address, last_seconds_ago: X}, 599.0: warning, 601.0: healthy}
+address-used-twice:
+  pairs:
+    - {e: {kind: duplicate-address, last_seconds_ago: X}, 3599.0: warning, 3601.0: healthy}
+tasks-hung:
+  given: {kernel_tables.machine: true}
+  pairs:
+    - {kernel_log.events: [{kind: task-hung, last_seconds_ago: X}], 599.0: warning, 601.0: healthy}
+nfs-server-silent:
+  pairs:
+    - {back: false, e: {kind: nfs-silent, last_seconds_ago: X}, 86399.0: critical, 86401.0: warning}
+processes-killed:
+  given: {kernel_tables.machine: true}
+  pairs:
+    - {kernel_log.events: [{kind: oom-kill, last_seconds_ago: X}], 599.0: warning, 601.0: healthy}
+impossible-sources:
+  pairs:
+    - {e: {kind: martian, last_seconds_ago: X}, 599.0: info, 601.0: healthy}
+
+# links
+link-flaps:
+  given: {l: {name: eth0, physical: true, carrier_changes: 6, carrier_flaps: 0}, kernel_log.events: []}
+  pairs:
+    - {l.carrier_flaps: X, 1: healthy, 2: warning}
+    - {l.carrier_flaps: 2, l.carrier_changes: X, 5: healthy, 6: warning}
+    - kernel_log.events: [&down {kind: link-down, device: eth0, count: X, first_seconds_ago: 0.0, last_seconds_ago: 0.0}]
+      1: healthy
+      2: warning
+    - {kernel_log.events: [{<<: *down, count: 4, first_seconds_ago: X}], 1200.0: warning, 1201.0: healthy}
+    - kernel_log.events: [{<<: *down, count: 2, first_seconds_ago: 700.0, last_seconds_ago: X}]
+      599.0: warning
+      601.0: healthy
+  exempt:
+    max(600.0,: the count is an integer, so a slightly shorter window gives the same results
+
+# listen-queue
+accept-queue-overflow:
+  given:
+    q: {netns: ns, recv_q: 129, send_q: 128, drops: 9, dropped_per_second: 5.0, wait: null, server: {loses_netns: false}}
+    capped: true
+    delta(ListenOverflows): 2
+  pairs:
+    - {q.recv_q: 0, q.dropped_per_second: X, 0.999: warning, 1.0: critical}
+    - {q.wait: X, 4.99: offer 1, 5.01: no offer 1}
+    - {q.recv_q: 65536, q.send_q: X, 65534: offer 1, 65535: no offer 1}
+  exempt:
+    max(4096, 2 * q.send_q): the new value of somaxconn, which always exceeds the backlog
+accept-queue-slow:
+  given: {q: {recv_q: 100, send_q: 128, accepted_per_second: 10.0, wait: X}}
+  pairs:
+    - {4.99: healthy, 5.01: warning}
+    - {q.accepted_per_second: 0.0, 9.99: healthy, 10.01: warning}
+    - {29.9: warning, 30.0: critical}
+    - {q.wait: 10.0, q.recv_q: X, 128: warning, 129: critical}
+accept-queue-near-full:
+  pairs:
+    - {q.send_q: 1000, q.recv_q: X, 799: healthy, 800: warning}
+    - {q.send_q: X, q.recv_q: 15, 15: healthy, 16: warning}
+backlog-capped:
+  given: {q.netns: ns, delta(ListenOverflows): 1}
+  pairs:
+    - {q.send_q: 1000, q.recv_q: X, 799: healthy, 800: info}
+    - {q.send_q: 1000, q.recv_q: X, 1000: info, 1001: warning}
+    - {q.send_q: X, q.recv_q: 15, 15: healthy, 16: info}
+
+# mtu
+pmtu-black-hole:
+  given:
+    p: {netns: ns, address: 10.0.0.2, answered: {}}
+    tcp_retransmits.connections: [&stalled {netns: ns, peer_address: 10.0.0.2, tries: 3, sacked: 1}]
+    counter(CurrEstab): 10
+  pairs:
+    - {counter(CurrEstab): X, 10: warning, 11: not applicable}
+    - {skipped: true, tcp_retransmits.connections: [{<<: *stalled, tries: X}], 2: not applicable, 3: warning}
+    - {usual: false, tcp_retransmits.connections: [{<<: *stalled, tries: X}], 2: undecided, 3: warning}
+
+# neighbours
+neighbour-table-overflow:
+  given: {t.value.table_fulls: 1, t.delta.table_fulls: 1}
+  pairs:
+    - {limit: X, 65536: offer 1, 65537: no offer 1}
+    - {limit: 131072, relaxed: X, 65536: offer 2, 65537: no offer 2}
+    - {limit: 1024, relaxed: X, 1023: offer 2, 1024: no offer 2}
+neighbour-table-near-full:
+  given: {limit: 1000, t.entries: 950, t.entries_before: 950}
+  pairs:
+    - {t.entries: X, 899: healthy, 900: warning}
+    - {t.entries_before: X, 899: healthy, 900: warning}
+
+# network-cards
+card-ring-full:
+  given: {l: {physical: true, delta: {}}, counted: 0, own: 0, received: 10000}
+  pairs:
+    - {counted: X, 9: healthy, 10: warning}
+    - {counted: 10, received: X, 100000: warning, 100001: healthy}
+    - {counted: 10, received: X, 1000: critical, 1001: warning}
+    - {own: X, 9: healthy, 10: warning}
+    - {own: 10, received: X, 100000: warning, 100001: healthy}
+one-cpu-receives:
+  given: {kernel_tables.seconds: 1.0, kernel_tables.cpus: {copies: 2, of: &cpu {cpu: 0, processed: 10000}},
+          total: 10000, left: 10, missed: 0}
+  pairs:
+    - {kernel_tables.cpus: {copies: X, of: *cpu}, 1: healthy, 2: warning}
+    - {total: X, 9999: healthy, 10000: warning}
+    - {total: X, 12500: warning, 12501: healthy}  # the busiest CPU has 80%
+    - {left: X, 9: healthy, 10: warning}
+    - {left: 0, missed: X, 9: healthy, 10: warning}
+received-packets-dropped:
+  given: {l.physical: true, full: false, links.seconds: 10.0, dropped: 1000, received: 1000}
+  pairs:
+    - {dropped: X, 999: healthy, 1000: info}
+    - {received: X, 1000000: info, 1000001: healthy}
+frames-damaged:
+  given: {l.physical: true, damaged: 3, received: 1000}
+  pairs:
+    - {damaged: X, 2: healthy, 3: warning}
+    - {received: X, 300000: warning, 300001: healthy}
+    - {received: X, 300: critical, 301: warning}
+frames-too-long:
+  pairs:
+    - {l.physical: true, l.delta.rx_length_errors: X, 2: healthy, 3: warning}
+packets-not-sent:
+  given: {l: {admin_up: true, kind: ""}, failed: 5, sent: 100}
+  pairs:
+    - {failed: X, 4: healthy, 5: warning}
+    - {sent: X, 5000: warning, 5001: healthy}
+card-linked-slowly:
+  given: {l: {name: eth0, physical: true, admin_up: true, carrier: true, duplex: full, speed: X},
+          nics.nics.eth0: {fastest: 10000, partner_fastest: 10000}}
+  pairs:
+    - {l.driver: igb, nics.nics.eth0.fastest: 100, 100: warning, 101: healthy}
+    - {l.driver: r8169, 100: warning, 101: healthy}
+    - {l.driver: r8169, nics.nics.eth0.partner_fastest: 100, 100: warning, 101: healthy}
+    - {l.driver: ixgbe, nics.nics.eth0.partner_fastest: 100, 100: warning, 101: healthy}
+    - {l.driver: ixgbe, 1000: warning, 1001: healthy}
+card-slower-than-peers:
+  given: {l: {physical: true, admin_up: true, carrier: true, speed: 1000}, faster: {copies: X}}
+  pairs:
+    - {peers: {copies: X}, 2: healthy, 3: warning}
+    - {peers: {copies: 20}, 14: healthy, 15: warning}
+cloud-limit-reached:
+  given: {l.driver: hv_netvsc, l.delta: {tx_no_space: 0, tx_busy: 10, vf_tx_dropped: 0, rx_packets: 0, tx_packets: 100}}
+  pairs:
+    - {l.delta.tx_busy: X, 9: healthy, 10: warning}
+    - {l.delta.tx_packets: X, 10000: warning, 10001: healthy}
+checksums-wrong:
+  pairs:
+    - {wrong: X, received: 100000, 4: healthy, 5: info}
+    - {wrong: 5, received: X, 5000: warning, 5001: info}
+link-saturated:
+  given: {l: {physical: true, driver: igb, speed: 1000, rate: {rx_bytes: 0.0, tx_bytes: 0.0}}}
+  pairs:  # 930 Mbit/s are 116.25 MB/s
+    - {l.rate.rx_bytes: X, 116200000.0: healthy, 116300000.0: warning}
+    - {l.rate.tx_bytes: X, 116200000.0: healthy, 116300000.0: warning}
+sent-packets-dropped:
+  given: {l.admin_up: true, links.seconds: 100.0, dropped: 1000, sent: 1000}
+  pairs:
+    - {dropped: X, 999: healthy, 1000: warning}
+    - {sent: X, 100000: warning, 100001: healthy}
+
+# packet-filter
+forwarded-packets-filtered:
+  given: {d: &denial {hooks: [forward], packets: null, network_policy: false}, forwarded: [*denial], names: [web]}
+  pairs:
+    - {packet_filter: {tracked: false, unsent: X}, 1: undecided, 2: warning}
+
+# path
+path-tracking-full:
+  given: {flow_seen: {limit: 1000, entries: 1000, buckets: 1000, mem_available: 1000000000}}
+  pairs:
+    - {flow_seen.entries: X, 979: healthy, 980: critical}
+    - {flow_seen.mem_available: X, 6406399: no offer 1, 6406400: offer 1}
+    - {flow_seen.buckets: X, 249: no offer 1, 250: offer 1}
+path-flow-stale:
+  given: {flow_route: {protocol: udp, to: service}, ports: [40001], fresh: [{server: new}]}
+  pairs:
+    - {t: {answered: false, server: old, source_port: 40000, idle: X}, 9: critical, 10: healthy}
+
+# policy-routing
+rule-missing:
+  given: {route_rules: {read: true, rules: []}}
+  pairs:
+    - known: {copies: X, of: {route_rules: {rules: [{table: "100", priority: 100}]}}}
+      2: not applicable
+      3: warning
+
+# ports
+ephemeral-ports-exhausted:
+  given: {g: {usable: 1000, used: 1000, blocked: 1000, time_wait: 0, close_wait: 0},
+          range: {low: 40000, high: 40999, tw_reuse: 2, timestamps: 1}}
+  pairs:
+    - {g.blocked: X, 799: healthy, 800: warning}
+    - {g.blocked: X, 979: warning, 980: critical}
+    - {g.time_wait: X, 499: no offer 1, 500: offer 1}
+    - {g.close_wait: X, 499: offer 2, 500: no offer 2}
+    - {range.low: 32768, range.high: X, 60998: offer 2, 60999: no offer 2}
+ports-bound-before-connect:
+  given: {s: {netns: ns, local: 10.0.0.1, usable: 1000, taken: 900, connections: 900}, ports.groups: []}
+  pairs:
+    - {s.taken: X, 799: healthy, 800: warning}
+    - {s.taken: X, 979: warning, 980: critical}
+    - {s.connections: X, 1350: warning, 1351: healthy}
+    - {ports.groups: [{netns: ns, local: 10.0.0.1, usable: 1000, used: X}], 799: warning, 800: healthy}
+    - {range: {low: 32768, high: X}, 60998: offer 1, 60999: no offer 1}
+time-wait-heavy:
+  given: {sockets: 0, entries: 0, ports.groups: [], sysctl(net.ipv4.tcp_max_tw_buckets): 262144}
+  pairs:
+    - {sockets: X, 9999: healthy, 10000: info}
+    - {entries: X, 999: healthy, 1000: info}
+    - {ports.groups: [{netns: ns, usable: 1000, blocked: 1000, time_wait: X}], 499: healthy, 500: warning}
+    - {ports.groups: [{netns: ns, usable: 1000, blocked: X, time_wait: 1000}], 499: healthy, 500: warning}
+    - {sockets: X, sysctl(net.ipv4.tcp_max_tw_buckets): 1000, 999: healthy, 1000: warning}
+    - {sockets: X, sysctl(net.ipv4.tcp_max_tw_buckets): 10000, 8999: healthy, 9000: warning}
+
+# retransmits
+retransmission-spike:
+  pairs:
+    - {sent: X, again: 19, 999: healthy, 1000: warning}
+    - {sent: 100000, again: X, 1000: healthy, 1001: warning}
+    - {sent: 100, again: X, 19: healthy, 20: warning}
+    - {sent: X, again: 40, 799: warning, 800: healthy}
+    - {sent: 100000, again: X, 5000: warning, 5001: critical}
+    - {sent: X, again: 100, 999: warning, 1000: critical}
+syn-retransmits:
+  given: {delta(TCPSynRetrans): 5, rate(TCPSynRetrans): 2.0, delta(ActiveOpens): 0, delta(PassiveOpens): 10}
+  pairs:
+    - {delta(TCPSynRetrans): X, 4: healthy, 5: warning}
+    - {rate(TCPSynRetrans): X, 0.999: healthy, 1.0: warning}
+    - {delta(ActiveOpens): X, 39: warning, 40: healthy}
+socket-backlog-drops:
+  pairs:
+    - {rate(TCPBacklogDrop): X, 0.999: healthy, 1.0: warning}
+receiver-stalls:
+  pairs:
+    - {rate(TCPZeroWindowDrop): X, rate(TCPToZeroWindowAdv): 0.0, 0.999: healthy, 1.0: info}
+    - {rate(TCPZeroWindowDrop): 0.0, rate(TCPToZeroWindowAdv): X, 9.99: healthy, 10.0: info}
+
+# routes
+no-route:
+  pairs:
+    - {lost: false, rate(IpOutNoRoutes): X, 0.999: healthy, 1.0: warning}
+no-route-ipv6:
+  pairs:
+    - {table.default6: [], rate(Ip6OutNoRoutes): X, 0.999: healthy, 1.0: info}
+no-route-to-forward:
+  pairs:
+    - {counter(IpForwarding): 1, rate(InNoRoutes): X, 0.999: healthy, 1.0: warning}
+packets-too-large:
+  pairs:
+    - {rate(IpFragFails): X, 0.999: healthy, 1.0: warning}
+ip-fragments-lost:
+  pairs:
+    - {rate(IpReasmFails): X, 0.999: healthy, 1.0: warning}
+ipv6-packets-lost:
+  given: {rate(Ip6InTooBigErrors): 0.0, rate(Ip6FragFails): 0.0, rate(Ip6ReasmFails): 0.0}
+  pairs:
+    - {rate(Ip6InTooBigErrors): X, 0.999: healthy, 1.0: warning}
+    - {rate(Ip6FragFails): X, 0.999: healthy, 1.0: warning}
+    - {rate(Ip6ReasmFails): X, 0.999: healthy, 1.0: warning}
+
+# rp-filter
+rp-filter-drops:
+  pairs:
+    - {strict: [eth0], delta(IPReversePathFilter): X, 2: info, 3: warning}
+
+# silent-peers
+peer-silent:
+  pairs:
+    - {p: {client: false, seconds: X}, 29.9: healthy, 30.0: warning}
+
+# socket-fds
+close-wait-leak:
+  given: {p: {pid: 7, fd_limit: 1000, sockets: 500, by_state: {close_wait: 500}}, left_open.close_wait.7: 100}
+  pairs:
+    - {p.by_state.close_wait: X, 100: healthy, 101: warning}
+    - {left_open.close_wait.7: X, 98: healthy, 99: warning}
+    - {p.sockets: X, 949: warning, 950: critical}
+tcp-socket-leak:
+  given: {p: {pid: 7, fd_limit: 1000, sockets: 500, detached: 500}, left_open.detached.7: 100}
+  pairs:
+    - {p.detached: X, 100: healthy, 101: warning}
+    - {left_open.detached.7: X, 98: healthy, 99: warning}
+    - {p.sockets: X, 949: warning, 950: critical}
+fd-near-limit:
+  given: {p: {fd_limit: 1000, descriptors: X}}
+  pairs:
+    - {849: healthy, 850: warning}
+    - {949: warning, 950: critical}
+
+# softnet
+softnet-drops:
+  given: {kernel_tables: {machine: true, cpus: [{}]}, dropped: 10, processed: 10000}
+  pairs:
+    - {dropped: X, 9: healthy, 10: warning}
+    - {processed: X, 100000: warning, 100001: healthy}
+    - {processed: X, 1000: critical, 1001: warning}
+    - {backlog: X, 16383: offer 1, 16384: no offer 1}
+softnet-squeezed:
+  given: {kernel_tables: {machine: true, cpus: [{}]}, squeezed: 10, processed: 1000}
+  pairs:
+    - {squeezed: X, 9: healthy, 10: warning}
+    - {processed: X, 9999: warning, 10000: healthy}
+    - {budget: X, 2399: offer 1, 2400: no offer 1}
+
+# syn-flood
+syn-queue-full:
+  given: {delta(TCPReqQFullDrop): 1, cookies: "0"}
+  pairs:
+    - {sysctl(net.ipv4.tcp_max_syn_backlog): X, 65535: offer 2, 65536: no offer 2}
+syn-cookies-sent:
+  given: {rate(SyncookiesSent): X}
+  pairs:
+    - {0.999: healthy, 1.001: warning}
+    - {999.0: warning, 1001.0: critical}
+syn-cookies-failed:
+  given: {delta(SyncookiesFailed): 3, delta(SyncookiesRecv): 0}
+  pairs:
+    - {rate(SyncookiesFailed): X, 0.999: healthy, 1.0: info}
+
+# tcp-memory
+tcp-memory-exhausted:
+  given:
+    l: {tcp_pressure: 6000, tcp_max: 8000, page_size: 4096}
+    sockstat: {tcp_mem_pages: 8000, tcp_mem_grown: 0}
+    kernel_log.events: []
+  pairs:
+    - {sockstat.tcp_mem_pages: X, 7999: healthy, 8000: critical}
+    - sockstat.tcp_mem_pages: 6000
+      kernel_log.events: [&out-of-memory {kind: tcp-out-of-memory, text: out of memory, last_seconds_ago: X}]
+      599.0: critical
+      601.0: healthy
+    - sockstat.holders:  # half of 8,000 pages
+        - &holder {pid: 7, unit: shop.service, survives_restart: false, bytes: X, unread: 16000000}
+        - {pid: 8}
+      16384000: no offer 1
+      16384001: offer 1
+    - {sockstat.holders: [{<<: *holder, unit: ""}], 16384000: no offer 2, 16384001: offer 2}
+    - {sockstat.holders: [{<<: *holder, bytes: 20000000, unread: X}], 10000000: no offer 1, 10000001: offer 1}
+    - {l.memory: X, 147455999: no offer 3, 147456000: offer 3}  # a quarter of it is 9,000 pages
+  exempt: &doubled
+    2 * l.tcp_max: the new value of tcp_mem, which always exceeds the old one by an eighth
+tcp-memory-pressure:
+  given: {l: {tcp_pressure: 6000, tcp_max: 8000, page_size: 4096}, sockstat.tcp_mem_pages: X}
+  pairs:
+    - {5999: healthy, 6000: warning}
+    - {l.tcp_pressure: 8000, 6799: healthy, 6800: warning}
+    - {sockstat.tcp_mem_pages: 6000, l.memory: X, 147455999: no offer 1, 147456000: offer 1}
+  exempt: *doubled
+tcp-memory-was-exhausted:
+  given: {l.tcp_pressure: 6000, sockstat.tcp_mem_pages: 100}
+  pairs:
+    - {kernel_log.events: [*out-of-memory], 599.0: info, 601.0: healthy}
+tcp-orphans:
+  given: {l.max_orphans: 1000, sockstat.tcp_orphan: X, kernel_log.events: []}
+  pairs:
+    - {799: healthy, 800: warning}
+    - {999: warning, 1000: critical}
+    - {said: [too many orphaned sockets], 499: healthy, 500: offer 1}
+    - sockstat.tcp_orphan: 500
+      kernel_log.events: [{kind: orphans, text: too many orphaned sockets, last_seconds_ago: X}]
+      599.0: warning
+      601.0: healthy
+  exempt:
+    l.max_orphans / 2: always true, since the finding needs at least half of the limit
+udp-memory:
+  pairs:
+    - {errors: 0, l.udp_max: 1000, sockstat.udp_mem_pages: X, 849: healthy, 850: warning}
+time-wait-overflow:
+  given: {delta(TCPTimeWaitOverflow): 0, open: 1, waiting: X}
+  pairs:
+    - {most: 1000, 999: healthy, 1000: warning}
+    - {most: 10000, 8999: healthy, 9000: warning}
+
+# tx-queue
+tx-queue-stuck:
+  given: {q: {qlen_before: 1, qlen: X, packets: 0, drops: 0, carrier: true}}
+  pairs:
+    - {q.limit: 1000, 99: warning, 100: critical}
+    - {q.limit: 100, 89: warning, 90: critical}
+sockets-held-by-kernel:
+  given: {s: {counted: true, adrift: 1000, adrift_before: 1000, used: 500, used_grown: 0}, detached: 0,
+          socket_fds: {tuns: 0, unwalked: 0}}
+  pairs:
+    - {s.adrift: X, 200: healthy, 201: warning}
+    - {socket_fds.unwalked: 2, s.adrift: X, 400: healthy, 401: warning}
+    - {s.used: X, 3333: warning, 3334: healthy}
+qdisc-drops:
+  given: {q: {packets: 100, drops: 0, limit: 1000, qlen: 0, qlen_before: 0}}
+  pairs:
+    - {q.drops: X, 9: healthy, 10: warning}
+    - {q.drops: 10, q.packets: X, 989: warning, 991: healthy}
+    - {q.packets: 0, q.drops: X, 2: healthy, 3: warning}
+    - {q.qlen_before: 1000, q.qlen: X, 800: healthy, 801: warning}
+    - {q.qlen_before: X, q.qlen: 1000, 800: healthy, 801: warning}
+tx-timeout:
+  given: {l: {name: eth0, physical: true, tx_timeouts_new: 0}}
+  pairs:
+    - kernel_log.events: [{kind: tx-timeout, device: eth0, text: timed out, last_seconds_ago: X}]
+      599.0: warning
+      601.0: healthy
+driver-queue-stopped:
+  pairs:
+    - {l: {driver: hv_netvsc, value: {stop_queue: X, wake_queue: 7}, delta: {}}, 7: healthy, 8: warning}
+traffic-shaped:
+  given: {q: {kind: tbf, packets: 10, overlimits: 10}}
+  pairs:
+    - {q.overlimits: X, 9: healthy, 10: info}
+    - {q.packets: X, 100: info, 101: healthy}
+
+# udp
+udp-receive-drops:
+  given: {s.rate: X}
+  pairs:
+    - {0.999: healthy, 1.0: warning}
+    - {999.0: warning, 1000.0: critical}
+udp-receive-errors:
+  pairs:
+    - {errors: 3, tcp_ext.seconds: X, 3.0: warning, 3.01: healthy}
+
+# unix-queue
+unix-queue-full:
+  given: {q: {limit: 1000, peak: 1001, lowest: 0, server: {loses_netns: false}}, capped: true}
+  pairs:
+    - {q.peak: X, 799: healthy, 800: warning}
+    - {q.peak: X, 1000: warning, 1001: critical}
+    - {q.peak: 15, q.limit: X, 15: healthy, 16: warning}
+    - {q.lowest: X, 499: offer 1, 500: no offer 1}
+    - {q.peak: 65536, q.limit: X, 65534: offer 1, 65535: no offer 1}
+  exempt:
+    max(4096, 2 * room): the new value of somaxconn, which always exceeds the backlog
+
+# veths
+veths-deserted:
+  pairs:
+    - {veths: {deserted: X, by_runtime: X}, 4: info, 5: warning}
+
+# vrrp
+vrrp-starved:
+  given: {r: {moves: 3, flapping: true, cause: stall, longest_stall: 1.0}}
+  pairs:
+    - {waited: true, r.moves: X, 2: healthy, 3: critical}
+    - mine: [&instance {stopped: false, throttled: 0, waited: null, waited_since_start: X, slices_since_start: 0}]
+      0.799: healthy
+      0.801: critical
+    - {mine: [{<<: *instance, slices_since_start: 100000}], 10.79: healthy, 10.81: critical}
+vrrp-flapping:
+  pairs:
+    - {r: {flapping: true, moves: X}, 2: healthy, 3: critical}
+vrrp-moved:
+  pairs:
+    - {r: {flapping: true, moves: X}, 2: info, 3: healthy}
+vrrp-adverts-late:
+  pairs:
+    - {r: {late_now: true, late: X}, 1: healthy, 2: critical}
+vrrp-sender-silent:
+  given: {i: {pid: 7, held: [10.0.0.100], stopped: false, runs: 0, advert_interval: 2.0}}
+  pairs:
+    - {keepalived.seconds: X, 2.99: healthy, 3.0: critical}
