@@ -31,7 +31,6 @@ from bot.actions.process_terminate import READ_STATE
 from bot.adapters.files.inventory import load_inventory
 from bot.adapters.http import Metrics
 from bot.adapters.slack.views.evidence import full_report_text, host_messages
-from bot.adapters.slack.views.report import report_message
 from bot.app import open_app, terminal_actor
 from bot.cli import cli, commands, terminal
 from bot.cli.logs import configure_logging
@@ -52,6 +51,7 @@ from bot.engine.ports.store import VisitResults
 from bot.probes import catalog, units
 from bot.settings import load_settings
 from netdiag_demo.fleet.replay import RECORDINGS
+from tests.adapters.slack.rendered import report_message
 from tests.fakes.alerts import body
 from tests.fakes.approval import change, ground, plan
 from tests.fakes.hostile_text import NAMES, markup_left, steering, texts

@@ -72,8 +72,6 @@ VITAL: tuple[Vital, ...] = (
 
 OTHER_WAY = "log in another way, such as the console, then do it yourself"
 
-PROTECTED_PROGRAMS = frozenset(program for vital in VITAL for program in vital.programs)
-"""Programs that other services or logins depend on."""
 
 TUNNELS: tuple[tuple[str, str], ...] = (
     ("tailscale*", "tailscaled"),

@@ -5,11 +5,14 @@ netdiag itself never imports this module. A retired optimisation is replaced by 
 
 import asyncio
 import sqlite3
-from collections.abc import Callable, Iterator, Mapping, Sequence, Set
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
+from datetime import datetime
 from functools import partial
 from math import isfinite
+from pathlib import Path
+from types import MappingProxyType
 from typing import Any, NamedTuple, Self, TypeVar, TypeVarTuple
 
 import aiosqlite
@@ -17,13 +20,35 @@ import asyncssh
 from pydantic import AfterValidator, BaseModel
 
 from bot.actions import _sysctl_words
+from bot.actions._way_in import VITAL
+from bot.adapters.files.inventory.ansible import read_ansible
+from bot.adapters.files.inventory.ansible_data import parse_json
+from bot.adapters.files.inventory.ansible_groups import AnsibleTree, ReportError
+from bot.adapters.files.inventory.ansible_ini import read_ini_groups
+from bot.adapters.files.inventory.draft import InventoryDraft
+from bot.adapters.files.inventory.sources import Kind, SourceFile
+from bot.adapters.files.playbooks.load import _format_notes
+from bot.adapters.files.strict_yaml import Document
 from bot.core.cel.operations import Undecided
 from bot.core.cel.values import MAX_TEXT, MAX_WEIGHT, check_plain_value
-from bot.core.cel.variables import VariableValues
-from bot.core.diagnosis.checks import PlainFacts
+from bot.core.cel.variables import Computed, VariableValues
+from bot.core.change.approval import ChangeState
+from bot.core.diagnosis.checks import PlainFacts, bind_items
+from bot.core.errors import Location
 from bot.core.playbook.params import bind_parameters
-from bot.core.playbook.playbook import Playbook, required_by_playbooks
-from bot.core.visit.probe import Facts, Reading, Unknown
+from bot.core.playbook.playbook import FindingCheck, MeasureRule, Playbook, required_by_playbooks
+from bot.core.report.report import Finding, HostReport
+from bot.core.timestamps import parse_timestamp
+from bot.core.trends.drift import AppliedSetting
+from bot.core.trends.findings import _compare_hosts
+from bot.core.trends.history import Baseline, TrendHistory
+from bot.core.trends.outliers import HostFinding, compare_measures
+from bot.core.visit.probe import Facts, ParseError, Reading, Unknown
+from bot.engine.change.offers import MAX_RECORDS, WaitingProposals, _offer_key
+from bot.engine.change.propose import proposal_of_record
+from bot.engine.ports.clock import Clock
+from bot.engine.ports.store import Journal
+from bot.probes._text import parse_numbers
 
 T = TypeVar("T")
 Ts = TypeVarTuple("Ts")
@@ -353,3 +378,143 @@ def connect_file(database: str, **options: Any) -> FileConnection:
     """Return a connection that opens the file when it is awaited. `options` are those of `sqlite3.connect`."""
     options["check_same_thread"] = False
     return FileConnection(partial(sqlite3.connect, database, **options), iter_chunk_size=ROWS_AT_ONCE)
+
+
+# Readers of files
+
+
+def read_ini(text: str, directory: Path, file: Path) -> InventoryDraft:
+    """Read an INI inventory."""
+    return read_ansible([SourceFile(file, Kind.INI, text)], [directory])
+
+
+def read_yaml(document: Document, directory: Path, file: Path) -> InventoryDraft:
+    """Read a YAML inventory (`all: {hosts, children, vars}`)."""
+    return read_ansible([SourceFile(file, Kind.DATA, value=document.value)], [directory])
+
+
+def read_json(text: str, directory: Path, file: Path) -> InventoryDraft:
+    """Read the output of `ansible-inventory --list` (`_meta.hostvars` and groups)."""
+    return read_ansible([SourceFile(file, Kind.DATA, value=parse_json(text, str(file)))], [directory])
+
+
+def parse_ini(text: str, file: str, fault: ReportError) -> AnsibleTree:
+    """Parse an INI inventory. Lines with errors are reported with `fault` and skipped."""
+    tree = AnsibleTree(Location(file, 1))
+    read_ini_groups(tree, text, file, fault)
+    return tree
+
+
+def list_notes(playbook: Playbook, file: Path) -> list[str]:
+    """What is perhaps not meant in a playbook that can be used, as `file:line: what`."""
+    return _format_notes(playbook.notes, file.read_bytes(), str(file))
+
+
+# Diagnosis and trends
+
+
+def make_reader(values: Mapping[str, Any], missing: Mapping[str, Unknown]) -> Callable[[str], Any]:
+    """The function that looks up facts in one evaluation."""
+    return VariableValues(values, missing).read
+
+
+def list_items(check: FindingCheck | MeasureRule, world: VariableValues) -> Iterator[Mapping[str, Any] | Unknown]:
+    """Yield the names and values of each item."""
+    for here in bind_items(check, world):
+        yield here if isinstance(here, Unknown) else {name: here.values[name] for name in check.names}
+
+
+def bind_lets(lets: Mapping[str, Computed], world: VariableValues) -> VariableValues:
+    """The same values with `let` names to compute."""
+    return world.bind({}, lets)
+
+
+SETTINGS_PROBE = "sysctl_net"
+"""The probe that reads the kernel settings."""
+
+
+def find_trends(
+    hosts: Sequence[HostReport],
+    past: TrendHistory,
+    roles: Mapping[str, str],
+    now: datetime,
+    horizon: int,
+    *,
+    by_netdiag: Sequence[AppliedSetting] = (),
+    ahead: Mapping[str, Sequence[Finding]] = MappingProxyType({}),
+) -> Mapping[str, tuple[Finding, ...]]:
+    """The findings by host. Hosts without findings are left out.
+
+    `past` is the history before this sweep, `roles` the role label of each host that has one, `horizon` how many
+    seconds ahead a limit is reported, and `by_netdiag` the kernel settings that netdiag set. `ahead` has the limits
+    ahead that were found already, by host.
+    """
+    told = _compare_hosts(hosts, past, roles, now, horizon, by_netdiag, ahead)
+    found = {name: tuple(one for one in parts if isinstance(one, Finding)) for name, parts in told.items()}
+    return {name: findings for name, findings in found.items() if findings}
+
+
+def find_outliers(role: str, group: Sequence[HostReport], norms: Sequence[Baseline]) -> Iterator[HostFinding]:
+    """Findings for hosts whose value is ten times that of their peers and above their own baseline.
+
+    netdiag itself uses `compare_measures`.
+    """
+    for name, found in compare_measures(role, group, norms):
+        if isinstance(found, Finding):
+            yield name, found
+
+
+# Changes
+
+
+async def load_waiting_proposals(journal: Journal, clock: Clock) -> WaitingProposals:
+    """The changes that wait for approval or for being applied, by host, fault, action and parameters.
+
+    netdiag itself no longer needs it: `propose_offers` keeps what is open.
+
+    A revert is none of them: it has the fault and the parameters of the change that it undoes, and fixes nothing.
+    """
+    records = await journal.list(states=[ChangeState.PENDING, ChangeState.APPROVED], limit=MAX_RECORDS)
+    return {
+        _offer_key(change.host, change.fingerprint, change.action, change.with_): proposal_of_record(record)
+        for record in reversed(records)
+        if parse_timestamp((change := record.change).expires) > clock.now() and change.reverts is None
+    }
+
+
+PROTECTED_PROGRAMS = frozenset(program for vital in VITAL for program in vital.programs)
+"""Programs that other services or logins depend on."""
+
+
+# Helpers of probes
+
+
+def parse_header_value_pairs(lines: Iterable[str]) -> dict[str, dict[str, int]]:
+    """Parse pairs of lines like `Tcp: A B` and `Tcp: 1 2` into {"Tcp": {"A": 1, "B": 2}}.
+
+    Columns are found by name, because they differ between kernels. Raises ParseError for a header without values, and
+    when the number of values differs from the number of columns.
+    """
+    groups: dict[str, dict[str, int]] = {}
+    header: list[str] | None = None
+    for line in lines:
+        words = line.split()
+        if not words or not words[0].endswith(":"):
+            raise ParseError(f"expected NAME: and columns, got {line[:60]!r}")
+        if header is None:
+            header = words
+            continue
+        if words[0] != header[0] or len(words) != len(header):
+            raise ParseError(f"{header[0]} {len(header) - 1} columns, then {words[0]} {len(words) - 1} values")
+        groups[header[0][:-1]] = dict(zip(header[1:], parse_numbers(words[1:]), strict=True))
+        header = None
+    if header is not None:
+        raise ParseError(f"{header[0]} the header has no values")
+    return groups
+
+
+ThreadState = tuple[str, str]
+"""State letter and wait channel (wchan) of one thread in one reading."""
+
+
+Rows = Mapping[str, Sequence[str]]

@@ -239,30 +239,6 @@ def measure_seconds(readings: Sequence[Reading]) -> float:
     return seconds
 
 
-def parse_header_value_pairs(lines: Iterable[str]) -> dict[str, dict[str, int]]:
-    """Parse pairs of lines like `Tcp: A B` and `Tcp: 1 2` into {"Tcp": {"A": 1, "B": 2}}.
-
-    Columns are found by name, because they differ between kernels. Raises ParseError for a header without values, and
-    when the number of values differs from the number of columns.
-    """
-    groups: dict[str, dict[str, int]] = {}
-    header: list[str] | None = None
-    for line in lines:
-        words = line.split()
-        if not words or not words[0].endswith(":"):
-            raise ParseError(f"expected NAME: and columns, got {line[:60]!r}")
-        if header is None:
-            header = words
-            continue
-        if words[0] != header[0] or len(words) != len(header):
-            raise ParseError(f"{header[0]} {len(header) - 1} columns, then {words[0]} {len(words) - 1} values")
-        groups[header[0][:-1]] = dict(zip(header[1:], parse_numbers(words[1:]), strict=True))
-        header = None
-    if header is not None:
-        raise ParseError(f"{header[0]} the header has no values")
-    return groups
-
-
 def keep_complete(namespaces: Mapping[str, T], check: Callable[[T], None]) -> dict[str, T]:
     """Leave out namespaces of which only a part was read, because their process ended meanwhile.
 

@@ -65,8 +65,6 @@ SCRIPT = require_tools("grep", "awk", "ls") + LIST_PROCESSES + read_script(__nam
 
 _FROZEN = frozenset({"do_freezer_trap", "__refrigerator"})
 _TASK = re.compile(r"task/(\d{1,10})/(stat|wchan)")
-ThreadState = tuple[str, str]
-"""State letter and wait channel (wchan) of one thread in one reading."""
 
 
 def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> AcceptorsFacts:

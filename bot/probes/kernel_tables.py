@@ -101,8 +101,6 @@ _HEX = re.compile(r"[0-9a-fA-F]{1,16}")
 _PROCESSED, _DROPPED, _SQUEEZED, _CPU = 0, 1, 2, 12
 _WORD = 1 << 32
 
-Rows = Mapping[str, Sequence[str]]
-
 
 def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KernelTablesFacts:
     """Compare the last reading with the first. Raises ParseError."""

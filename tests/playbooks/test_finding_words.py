@@ -7,11 +7,11 @@ from collections.abc import Sequence
 import pytest
 
 from bot.adapters.files.playbooks.cases import diagnose_case
-from bot.adapters.slack.views.report import report_message
 from bot.blockkit import find_violations
 from bot.core.playbook.file_format import FindingSpec
 from bot.core.playbook.lint_words import MAX_HARM
 from bot.core.report.report import HostReport, Report
+from tests.adapters.slack.rendered import report_message
 from tests.fakes.notifications import notification_faults
 from tests.playbooks.shipped import PROBES, SPECS, load_shipped, read_cases
 

@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
+from bot.compat.retired import parse_header_value_pairs
 from bot.core.visit.probe import ParseError
 from bot.probes import kernel_tables, listen_queues, resolver, routes, sockstat, tcp_ext
 from bot.probes._cgroup import parse_cgroup
-from bot.probes._text import parse_header_value_pairs
 from bot.probes.socket_fds import parse_open_file_limit
 
 HERE = Path(__file__).resolve().parent

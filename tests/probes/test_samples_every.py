@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 import yaml
 
+from bot.compat.retired import parse_header_value_pairs
 from bot.core.visit.file_reads import AWK, GATHER_ALONE, SKIP_NOTHING
 from bot.core.visit.probe import Gather, ParseError, Reading
 from bot.probes import (
@@ -32,7 +33,6 @@ from bot.probes import (
     udp_sockets,
 )
 from bot.probes._cgroup import Membership, parse_cgroup, parse_mountinfo
-from bot.probes._text import parse_header_value_pairs
 from bot.probes.ipvs import tables as _ipvs
 from bot.probes.keepalived_log.events import parse_events
 from tests.probes.test_samples import SAMPLES

@@ -1,6 +1,6 @@
 """Holds the variables of an evaluation. A `let` value is computed when something asks for it, and only once."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, Protocol
 
 from bot.core.visit.probe import NoEvidence, NotApplicable, Unknown
@@ -132,11 +132,6 @@ class VariableValues:
             return self.values[probe]
         why = self.missing.get(probe, Unknown(f"{probe} was not asked"))
         raise NoEvidence(why.reason) if why.applies else NotApplicable(why.reason)
-
-
-def make_reader(values: Mapping[str, Any], missing: Mapping[str, Unknown]) -> Callable[[str], Any]:
-    """The function that looks up facts in one evaluation. It stays for importers of netdiag 0.1."""
-    return VariableValues(values, missing).read
 
 
 def _need_order(lets: Mapping[str, Computed], hidden: frozenset[str]) -> bool:

@@ -316,17 +316,6 @@ def bind_items(check: FindingCheck | MeasureRule, world: VariableValues) -> Iter
     yield from world.bind_each(check.names, items, check.lets)
 
 
-def list_items(check: FindingCheck | MeasureRule, world: VariableValues) -> Iterator[Mapping[str, Any] | Unknown]:
-    """Yield the names and values of each item. It stays for importers of netdiag 0.1."""
-    for here in bind_items(check, world):
-        yield here if isinstance(here, Unknown) else {name: here.values[name] for name in check.names}
-
-
-def bind_lets(lets: Mapping[str, Computed], world: VariableValues) -> VariableValues:
-    """The same values with `let` names to compute. It stays for importers of netdiag 0.1."""
-    return world.bind({}, lets)
-
-
 def clean_values(values: Mapping[str, Any]) -> Mapping[str, Any]:
     """Prepare values for people and JSON: text from the host is neutralised, fractions have three places, missing
     evidence is described.

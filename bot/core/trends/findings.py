@@ -22,30 +22,6 @@ from bot.core.trends.outliers import (
     group_by_role,
 )
 
-SETTINGS_PROBE = "sysctl_net"
-"""The probe that reads the kernel settings."""
-
-
-def find_trends(
-    hosts: Sequence[HostReport],
-    past: TrendHistory,
-    roles: Mapping[str, str],
-    now: datetime,
-    horizon: int,
-    *,
-    by_netdiag: Sequence[AppliedSetting] = (),
-    ahead: Mapping[str, Sequence[Finding]] = MappingProxyType({}),
-) -> Mapping[str, tuple[Finding, ...]]:
-    """The findings by host. Hosts without findings are left out.
-
-    `past` is the history before this sweep, `roles` the role label of each host that has one, `horizon` how many
-    seconds ahead a limit is reported, and `by_netdiag` the kernel settings that netdiag set. `ahead` has the limits
-    ahead that were found already, by host.
-    """
-    told = _compare_hosts(hosts, past, roles, now, horizon, by_netdiag, ahead)
-    found = {name: tuple(one for one in parts if isinstance(one, Finding)) for name, parts in told.items()}
-    return {name: findings for name, findings in found.items() if findings}
-
 
 def _compare_hosts(  # noqa: PLR0917 - what `find_trends` takes
     hosts: Sequence[HostReport],

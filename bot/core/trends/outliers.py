@@ -49,16 +49,6 @@ def group_by_role(hosts: Sequence[HostReport], roles: Mapping[str, str]) -> Mapp
     return groups
 
 
-def find_outliers(role: str, group: Sequence[HostReport], norms: Sequence[Baseline]) -> Iterator[HostFinding]:
-    """Findings for hosts whose value is ten times that of their peers and above their own baseline.
-
-    netdiag itself uses `compare_measures`. This stays for importers of netdiag 0.1.
-    """
-    for name, found in compare_measures(role, group, norms):
-        if isinstance(found, Finding):
-            yield name, found
-
-
 def compare_measures(role: str, group: Sequence[HostReport], norms: Sequence[Baseline]) -> Iterator[HostComparison]:
     """Findings for hosts whose value is ten times that of their peers and above their own baseline.
 

@@ -10,7 +10,6 @@ from bot.core.hosts.host import Host
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.report import Finding, Offer, Proposal
-from bot.core.timestamps import parse_timestamp
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.preflight import add_late_facts
 from bot.engine.change.propose import (
@@ -21,9 +20,8 @@ from bot.engine.change.propose import (
     propose_change,
 )
 from bot.engine.change.service import ChangeService
-from bot.engine.ports.clock import Clock
 from bot.engine.ports.desks import HoldReason
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.store import JournalDown
 
 WaitingProposals = Mapping[str, Proposal]
 MAX_RECORDS = 1_000
@@ -88,21 +86,6 @@ async def _can_still_run(change: Change, remedy: ChangeService, host: Host, seen
     offer = offer_of_change(change)
     plan = plan_offer(remedy, offer, await add_late_facts(remedy, host, offer, seen))
     return isinstance(plan, Plan) and does_same_work(plan, change.plan)
-
-
-async def load_waiting_proposals(journal: Journal, clock: Clock) -> WaitingProposals:
-    """The changes that wait for approval or for being applied, by host, fault, action and parameters.
-
-    netdiag itself no longer needs it: `propose_offers` keeps what is open. It stays for importers of netdiag 0.1.
-
-    A revert is none of them: it has the fault and the parameters of the change that it undoes, and fixes nothing.
-    """
-    records = await journal.list(states=[ChangeState.PENDING, ChangeState.APPROVED], limit=MAX_RECORDS)
-    return {
-        _offer_key(change.host, change.fingerprint, change.action, change.with_): proposal_of_record(record)
-        for record in reversed(records)
-        if parse_timestamp((change := record.change).expires) > clock.now() and change.reverts is None
-    }
 
 
 def _offer_key(host: str, fingerprint: str, action: str, params: Mapping[str, Any]) -> str:

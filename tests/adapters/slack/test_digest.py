@@ -19,6 +19,7 @@ from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import Pause
 from bot.engine.ports.desks import SweepList, SweepStatus
 from tests.adapters.slack.fake_slack import NOW, SWEEP, digest, finding, host, item, place, report, sick, still
+from tests.adapters.slack.rendered import digest_messages
 from tests.fakes.hostile_text import NAUGHTY, markup_left
 from tests.fakes.notifications import notification_faults
 
@@ -40,7 +41,7 @@ def said(message: Message) -> str:
 
 
 def parent(one: Digest) -> str:
-    return said(words.digest_messages(SWEEP, one, KEY)[0])
+    return said(digest_messages(SWEEP, one, KEY)[0])
 
 
 FULL = digest(
@@ -100,26 +101,26 @@ def test_the_message_says(expected: str) -> None:
 
 
 def test_one_cause_on_many_hosts_is_one_line() -> None:
-    (one,) = words.digest_messages(SWEEP, digest(items=(item(NewsKind.NEW, *(f"n{n}" for n in range(14))),)), KEY)
+    (one,) = digest_messages(SWEEP, digest(items=(item(NewsKind.NEW, *(f"n{n}" for n in range(14))),)), KEY)
     assert said(one).count("nginx drops") == 1
 
 
 def test_a_host_that_does_not_answer_is_told_by_what_is_not_known() -> None:
     lost = digest(blind=FULL.blind[:1])
-    (message,) = words.digest_messages(SWEEP, lost, KEY)
+    (message,) = digest_messages(SWEEP, lost, KEY)
     assert message.text.startswith("node-9: no answer, so the state is unknown.")
     assert said(message).count("no route to host") + said(message).count("No route to host") == 1
     assert "Diagnose node-9" in said(message)
 
 
 def test_a_fault_that_is_over_is_told_by_what_is_true_again() -> None:
-    (message,) = words.digest_messages(SWEEP, digest(items=(item(NewsKind.RESOLVED),)), KEY)
+    (message,) = digest_messages(SWEEP, digest(items=(item(NewsKind.RESOLVED),)), KEY)
     assert message.text == "node-3: nginx accepts every connection again. Nothing more to do."
 
 
 def test_good_news_does_not_hide_what_is_still_open() -> None:
     known = (still(id="a", harm="their tunnels break"), still(id="b", harm="their tunnels break"))
-    (message,) = words.digest_messages(SWEEP, digest(items=(item(NewsKind.RESOLVED),), open=known), KEY)
+    (message,) = digest_messages(SWEEP, digest(items=(item(NewsKind.RESOLVED),), open=known), KEY)
     assert message.text == "node-3: nginx accepts every connection again. 1 other fault is still open."
     assert said(message).count("their tunnels break") == 1
 
@@ -160,7 +161,7 @@ CROWD = digest(
 @pytest.mark.parametrize("made", [FULL, CROWD, digest(), digest(hosts={})], ids=["full", "crowd", "plain", "empty"])
 def test_every_digest_fits_into_slack(made: Digest) -> None:
     whole = report(*(sick(f"node-{n}.rack-{n % 9}.example") for n in range(200)))
-    messages = [*words.digest_messages(SWEEP, made, KEY), *words.build_digest_thread(SWEEP, made, whole).messages]
+    messages = [*digest_messages(SWEEP, made, KEY), *words.build_digest_thread(SWEEP, made, whole).messages]
     messages += words.build_digest_thread(SWEEP, made, None).messages
     for message in messages:
         assert find_violations(message.body()) == []
@@ -217,7 +218,7 @@ def test_nothing_that_a_host_prints_becomes_markup_in_a_digest(text: str) -> Non
     )
     whole = report(host("node-3", Status.CRITICAL, findings=(finding(summary=text, cause=text),)))
     for message in (
-        *words.digest_messages(SWEEP, hostile, KEY),
+        *digest_messages(SWEEP, hostile, KEY),
         words.quiet_message(SWEEP, hostile),
         *words.build_digest_thread(SWEEP, hostile, whole).messages,
         *words.build_digest_thread(SWEEP, hostile, None).messages,

@@ -157,7 +157,7 @@ def test_a_message_of_an_older_netdiag_is_told_its_end_too() -> None:
 
 def test_a_finding_of_information_is_no_cause_that_must_be_resolved() -> None:
     found = (finding("a", fingerprint="a"), finding("i", fingerprint="i", severity=Severity.INFO))
-    assert [part.id for _, part in render.severe_causes(report(host(findings=found)))] == ["a"]
+    assert [mark for cause in build_verdict(report(host(findings=found))).causes for _, mark in cause.places] == ["a"]
 
 
 @pytest.mark.parametrize("text", NAUGHTY, ids=range(len(NAUGHTY)))

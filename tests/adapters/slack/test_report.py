@@ -27,6 +27,7 @@ from bot.core.report.report import (
 )
 from bot.core.report.request import RunProgress
 from tests.adapters.slack.fake_slack import dead, finding, host, report, sick
+from tests.adapters.slack.rendered import report_message
 from tests.fakes.clock import START as NOW
 from tests.fakes.hostile_text import NAUGHTY, markup_left
 from tests.fakes.notifications import notification_faults, said
@@ -55,7 +56,7 @@ def proposal(**fields: Any) -> Proposal:
 
 def everything(made: Report) -> list[Message]:
     return [
-        render.report_message(made),
+        report_message(made),
         *render.build_report_thread(made).messages,
         *(message for one in made.hosts[:2] for message in evidence.host_messages(one, made)),
     ]
@@ -125,7 +126,7 @@ def hostile(text: str) -> Report:
 
 def test_what_only_the_group_can_decide_is_asked_of_the_group() -> None:
     alone = UndecidedFinding(id="vrrp-split-brain", playbook="vrrp", reason="gw-1 was read alone", ask="gateway")
-    message = render.report_message(report(host("gw-1", Status.UNKNOWN, undecided=(alone,))), "gw-1 vrrp")
+    message = report_message(report(host("gw-1", Status.UNKNOWN, undecided=(alone,))), "gw-1 vrrp")
     assert message.text.endswith("Diagnose gateway.")
     assert message.blocks[-2]["elements"][-1]["value"] == "gateway"
 
@@ -163,7 +164,7 @@ def test_no_text_whatever_breaks_a_report(text: str) -> None:
 
 
 def test_it_says_the_harm_then_the_cause_then_the_fix_and_who_decides() -> None:
-    message = render.report_message(REPORTS["fix"])
+    message = report_message(REPORTS["fix"])
     told = said(message)
     order = ["node-3: nginx drops about 40", "Critical. ", "The accept queue", "Fix: ", "raise the", "1 of net-oncall"]
     assert [told.index(part) for part in order] == sorted(told.index(part) for part in order)
@@ -174,16 +175,16 @@ def test_it_says_the_harm_then_the_cause_then_the_fix_and_who_decides() -> None:
 
 def test_a_fix_in_several_steps_is_told_as_one() -> None:
     steps = proposal(title="raise the queue limit of shop", following=("reload shop",))
-    told = said(render.report_message(report(host(status=Status.CRITICAL, findings=(finding(),), proposals=(steps,)))))
+    told = said(report_message(report(host(status=Status.CRITICAL, findings=(finding(),), proposals=(steps,)))))
     assert "Fix in 2 steps: raise the queue limit of shop, then reload shop. Step 1 waits in the thread" in told
 
 
 def test_what_nobody_can_propose_is_told_in_full_with_its_commands() -> None:
     steps = tuple(ManualStep(say=f"Step {n}", run=f"command-{n} " + "x" * 300) for n in range(6))
-    message = render.report_message(report(host(status=Status.CRITICAL, findings=(finding(by_hand=steps),))))
+    message = report_message(report(host(status=Status.CRITICAL, findings=(finding(by_hand=steps),))))
     assert all(f"command-{n} {'x' * 300}" in said(message) for n in range(6))
     assert message.text.endswith("Mend it by hand.")
-    assert "no policy" in said(render.report_message(REPORTS["refused"])), "why there is no fix"
+    assert "no policy" in said(report_message(REPORTS["refused"])), "why there is no fix"
 
 
 def test_what_is_unknown_is_told_with_its_reason_and_remedy_and_never_as_healthy() -> None:
@@ -191,36 +192,36 @@ def test_what_is_unknown_is_told_with_its_reason_and_remedy_and_never_as_healthy
         host(status=Status.UNKNOWN, undecided=(UndecidedFinding(id="x", playbook="p", reason="no sudo"),))
     )
     for made, reason in ((doubtful, "No sudo."), (report(dead()), "No route to host. Is it up?")):
-        message = render.report_message(made)
+        message = report_message(made)
         assert reason in said(message)
         assert "healthy" not in said(message) + message.text
-    assert "No permission to read /proc/1/net." in said(render.report_message(report(sick())))
+    assert "No permission to read /proc/1/net." in said(report_message(report(sick())))
 
 
 def test_a_healthy_host_says_how_much_was_checked_and_has_no_button() -> None:
-    message = render.report_message(report(host()))
+    message = report_message(report(host()))
     assert message.text == "node-3 is healthy. All 2 checks ran and found nothing wrong."
     off = report(host()).model_copy(update={"tuned": {"vrrp-moved": "off", "conntrack-full": "info"}})
     idle = host(healthy=(), idle={"ports": "it needs expect.ports in the inventory"})
-    assert render.report_message(report(idle)).text == "No check applied: it needs expect.ports in the inventory."
+    assert report_message(report(idle)).text == "No check applied: it needs expect.ports in the inventory."
     told = "node-3 is healthy. 2 checks ran and found nothing wrong. 1 more switched off."
-    assert render.report_message(off).text == told
+    assert report_message(off).text == told
     assert [block["type"] for block in message.blocks] == ["rich_text", "rich_text"]
 
 
 def test_a_cause_that_alone_hurts_nobody_is_as_bad_as_its_symptom() -> None:
     root = finding("root", severity=Severity.INFO, harm="nobody suffers")
     symptom = finding("symptom", explained_by="root", harm="clients are refused")
-    told = render.report_message(report(host(status=Status.CRITICAL, findings=(root, symptom))))
+    told = report_message(report(host(status=Status.CRITICAL, findings=(root, symptom))))
     assert told.text.startswith("node-3: clients are refused.")
 
 
 def test_several_hosts_are_told_worst_first_and_the_same_cause_once() -> None:
-    message = render.report_message(REPORTS["fleet"])
+    message = report_message(REPORTS["fleet"])
     told = said(message)
     assert message.text.startswith("node-3: nginx drops about 40 connections a second.")
     assert told.index("Critical. ") < told.index("node-5: clients wait.") < told.index("The other host is fine.")
-    crowd = said(render.report_message(report(*(sick(f"node-{n}") for n in range(14)), dead(), host("well"))))
+    crowd = said(report_message(report(*(sick(f"node-{n}") for n in range(14)), dead(), host("well"))))
     assert crowd.count("nginx drops") == 1
     assert "14 hosts: nginx drops" in crowd
     assert "On node-0, node-1, node-2" in crowd
@@ -228,7 +229,7 @@ def test_several_hosts_are_told_worst_first_and_the_same_cause_once() -> None:
 
 def test_hosts_that_suffer_otherwise_from_the_same_cause_are_not_told_its_numbers() -> None:
     other = host("node-4", Status.CRITICAL, findings=(finding(harm="nginx drops about 7 connections a second"),))
-    told = said(render.report_message(report(sick(), other)))
+    told = said(report_message(report(sick(), other)))
     assert "node-3: nginx drops about 40" in told
     assert "The same cause on node-4." in told
 
@@ -240,7 +241,7 @@ def test_the_thread_has_the_steps_by_hand_that_the_message_has_no_room_for_and_n
         "node-3: nginx drops about 40 connections a second. Mend it by hand.",
         "node-4: clients wait. Mend it by hand.",
     ]
-    assert "the steps are in the thread" in said(render.report_message(made))
+    assert "the steps are in the thread" in said(report_message(made))
     assert render.build_report_thread(report(sick())).messages == (), "a single cause has them in its message"
     assert render.build_report_thread(REPORTS["fix"]).messages == ()
     assert len(render.build_report_thread(MANY).messages) <= render.MAX_STEPS
@@ -248,7 +249,7 @@ def test_the_thread_has_the_steps_by_hand_that_the_message_has_no_room_for_and_n
 
 def test_a_long_name_of_a_host_is_shortened_before_the_harm_is() -> None:
     name = "ip-10-0-12-34.eu-central-1.compute.internal"
-    message = render.report_message(report(sick(name)))
+    message = report_message(report(sick(name)))
     assert message.text.startswith("ip-10-0-12-34: nginx drops about 40 connections a second.")
 
 
@@ -312,6 +313,6 @@ def test_offers_are_not_part_of_what_is_shown() -> None:
 
 def test_what_two_causes_do_alike_to_the_same_users_is_told_once() -> None:
     leaks = [finding(name, harm="legacy-api runs out of files") for name in ("close-wait-leak", "tcp-socket-leak")]
-    message = render.report_message(report(sick(), host("node-4", Status.CRITICAL, findings=leaks)))
+    message = report_message(report(sick(), host("node-4", Status.CRITICAL, findings=leaks)))
     assert said(message).count("legacy-api runs out of files") == 1
     assert message.text.endswith("1 more fault.")

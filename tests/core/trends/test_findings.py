@@ -4,6 +4,7 @@ import sys
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from statistics import median
+from typing import Any
 
 import pytest
 from hypothesis import given
@@ -13,7 +14,7 @@ from bot.core.hosts.host import FailureCause, HostFailure
 from bot.core.report.measure import Measure
 from bot.core.report.report import Finding, HostReport, ProbeCoverage, Severity, Status
 from bot.core.trends.drift import AppliedSetting
-from bot.core.trends.findings import add_trend_findings, find_trends, hosts_with_odd_settings
+from bot.core.trends.findings import add_trend_findings, hosts_with_odd_settings
 from bot.core.trends.history import Baseline, KernelSetting, Point, TrendHistory
 
 NOW = datetime(2026, 3, 10, 12, tzinfo=UTC)
@@ -56,6 +57,11 @@ def leak(per_hour: float, *, hours: int = 6, now: float = 800, quiet: int = 48) 
 
 def past(points: Sequence[Point], host: str = "web-1", measure: Measure | None = None, **more: object) -> TrendHistory:
     return TrendHistory(series={(host, (measure or descriptors(0)).key): points}, **more)  # type: ignore[arg-type]
+
+
+def find_trends(hosts: Sequence[HostReport], *args: Any, **more: Any) -> Mapping[str, tuple[Finding, ...]]:
+    """The trend findings of hosts that had no findings before."""
+    return {host.host: host.findings for host in add_trend_findings(hosts, *args, **more) if host.findings}
 
 
 def one(found: Mapping[str, tuple[Finding, ...]], host: str = "web-1") -> Finding:

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from bot.adapters.files.inventory.ansible_config import AnsibleConfig, find_config
-from bot.adapters.files.inventory.ansible_data import parse_json, read_groups
+from bot.adapters.files.inventory.ansible_data import read_groups
 from bot.adapters.files.inventory.ansible_files import VariableFiles
 from bot.adapters.files.inventory.ansible_groups import ALL, UNGROUPED, AnsibleTree
 from bot.adapters.files.inventory.ansible_ini import read_ini_groups
@@ -36,28 +36,12 @@ from bot.adapters.files.inventory.programs import (
 )
 from bot.adapters.files.inventory.sources import Kind, SourceFile
 from bot.adapters.files.inventory.templates import TemplateError
-from bot.adapters.files.strict_yaml import Document
 from bot.core.errors import ConfigError, Location
 from bot.core.hosts.ssh_arguments import Destination, parse_destination
 
 _IMPLICIT = frozenset({ALL, UNGROUPED})
 _NO_MAPPING = "is not read: it must be a mapping (key: value)"
 _NOT_IN_NAMES = re.compile(r"[^A-Za-z0-9._:-]")
-
-
-def read_ini(text: str, directory: Path, file: Path) -> InventoryDraft:
-    """Read an INI inventory."""
-    return read_ansible([SourceFile(file, Kind.INI, text)], [directory])
-
-
-def read_yaml(document: Document, directory: Path, file: Path) -> InventoryDraft:
-    """Read a YAML inventory (`all: {hosts, children, vars}`)."""
-    return read_ansible([SourceFile(file, Kind.DATA, value=document.value)], [directory])
-
-
-def read_json(text: str, directory: Path, file: Path) -> InventoryDraft:
-    """Read the output of `ansible-inventory --list` (`_meta.hostvars` and groups)."""
-    return read_ansible([SourceFile(file, Kind.DATA, value=parse_json(text, str(file)))], [directory])
 
 
 def read_ansible(files: Sequence[SourceFile], folders: Sequence[Path]) -> InventoryDraft:

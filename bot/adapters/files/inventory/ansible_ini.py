@@ -16,13 +16,6 @@ _NUMBER = re.compile(r"0|[1-9][0-9]{0,18}")
 _CONSTANTS = {"True": True, "False": False, "None": None}
 
 
-def parse_ini(text: str, file: str, fault: ReportError) -> AnsibleTree:
-    """Parse an INI inventory. Lines with errors are reported with `fault` and skipped."""
-    tree = AnsibleTree(Location(file, 1))
-    read_ini_groups(tree, text, file, fault)
-    return tree
-
-
 def read_ini_groups(tree: AnsibleTree, text: str, file: str, fault: ReportError) -> None:
     """Add the groups and hosts of an INI inventory to a tree."""
     group, kind = UNGROUPED, "hosts"

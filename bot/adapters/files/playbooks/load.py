@@ -252,11 +252,6 @@ def _format_step(document: Document, path: tuple[str | int, ...]) -> str:
     return named if isinstance(named, str) else str(path[-1])
 
 
-def list_notes(playbook: Playbook, file: Path) -> list[str]:
-    """What is perhaps not meant in a playbook that can be used, as `file:line: what`."""
-    return _format_notes(playbook.notes, file.read_bytes(), str(file))
-
-
 def list_all_notes(directory: Path | PlaybookFolders, probes: Probes, actions: Actions) -> Sequence[str]:
     """What is perhaps not meant in the playbooks of a folder, or of those that are not netdiag's own.
 

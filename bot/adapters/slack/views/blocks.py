@@ -193,11 +193,6 @@ def numbered_item(item: Element, before: int) -> Element:
     return {"type": "rich_text_list", "style": "ordered", "indent": 0, "offset": before, "elements": [item]}
 
 
-def quoted_text(text: str, most: int = LINE_MAX) -> Element:
-    """A quotation."""
-    return {"type": "rich_text_quote", "elements": [text_run(text, most=most)]}
-
-
 def fixed_width_text(lines: Sequence[str]) -> Element:
     """Lines in a fixed-width box. They must be safe already: from `sanitize_text`, or quoted commands."""
     return {"type": "rich_text_preformatted", "elements": [{"type": "text", "text": "\n".join(lines) or " "}]}

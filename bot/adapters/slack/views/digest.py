@@ -32,7 +32,6 @@ from bot.adapters.slack.views.report import (
     run_button,
 )
 from bot.adapters.slack.views.status import SEVERITY_LABELS
-from bot.adapters.slack.views.verdict import verdict_message
 from bot.core.change.approval import ChangeRecord
 from bot.core.report.report import SEVERITY_RANK, Report, Status
 from bot.core.report.request import RunProgress
@@ -147,16 +146,6 @@ def digest_footer(sweep: Sweep, digest: Digest, key: str, *, evidence: bool = Fa
     return tuple(blocks)
 
 
-def digest_messages(sweep: Sweep, digest: Digest, key: str, changes: int = 0) -> tuple[Message, ...]:
-    """Build the digest: the parent message, then messages for the thread with what did not fit.
-
-    `key` is the value of the buttons. `changes` is the number of proposals in the thread.
-    """
-    verdict, since = digest_verdict(sweep, digest)
-    said = [context_block(f"Fixes in the thread: {changes}")] if changes else []
-    return split_digest(verdict_message(verdict, (*said, *digest_footer(sweep, digest, key)), since))
-
-
 def split_digest(message: Message) -> tuple[Message, ...]:
     """The message, in as many as Slack's limits require."""
     return split_into_messages(message.text, message.blocks)
@@ -176,11 +165,6 @@ def build_digest_thread(sweep: Sweep, digest: Digest, report: Report | None, pag
     file = File(f"netdiag-{sanitize_text(digest.run, 40)}.txt", f"Everything of {sweep_title(sweep)}", text)
     said = "Everything that is shortened here is whole in the file."
     return ThreadContent((*messages, Message(notification_text(said), (context_block(said),))), (file,))
-
-
-def hosts_with_news(digest: Digest) -> tuple[str, ...]:
-    """Hosts with new or worse findings, the most severe first."""
-    return tuple(dict.fromkeys(place.host for item in _items_by_severity(digest) for place in item.places))
 
 
 def _items_by_severity(digest: Digest) -> list[DigestItem]:

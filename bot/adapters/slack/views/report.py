@@ -22,9 +22,8 @@ from bot.adapters.slack.views.blocks import (
     text_run,
 )
 from bot.adapters.slack.views.change_card import RUN_AGAIN
-from bot.adapters.slack.views.verdict import name_heading, name_hosts, step_lines, unknown_block, verdict_message
-from bot.core.report.order import sort_worst_first
-from bot.core.report.report import Finding, HostReport, Report
+from bot.adapters.slack.views.verdict import name_heading, name_hosts, step_lines, unknown_block
+from bot.core.report.report import Finding, Report
 from bot.core.report.request import RunProgress
 from bot.core.report.verdict import Verdict, VerdictCause, build_verdict, name_hosts_of_steps
 from bot.core.text import format_count, sanitize_text
@@ -72,12 +71,6 @@ def failure_message(command: str, asker: str, reason: str) -> Message:
     what = f"{command}: no answer."
     blocks = (rich_text_block(text_line(text_run(what, bold=True)), text_line(reason)), _small_line(asker, ""))
     return Message(notification_text(what, reason), blocks)
-
-
-def report_message(report: Report, again: str = "") -> Message:
-    """The message of a run that has just ended. `again` are the words of the command that repeats it."""
-    verdict = build_verdict(report)
-    return verdict_message(verdict, build_run_footer(verdict, report.run, again or report.target))
 
 
 def superseded_message(verdict: Verdict, newer: str, footer: Sequence[Block] = ()) -> Message:
@@ -152,13 +145,6 @@ def remedy_messages(
         finding = found.get(cause.places[0])
         if finding is not None and finding.by_hand:
             yield _steps_message(cause, finding)
-
-
-def severe_causes(report: Report) -> Iterator[tuple[HostReport, Finding]]:
-    """Every root cause that makes its host's status worse than ok."""
-    known = {place for cause in build_verdict(report).causes for place in cause.places}
-    for host in sort_worst_first(report.hosts):
-        yield from ((host, finding) for finding in host.findings if (host.host, finding.fingerprint) in known)
 
 
 def _steps_message(cause: VerdictCause, finding: Finding) -> Message:

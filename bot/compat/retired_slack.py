@@ -1,0 +1,46 @@
+"""Keeps the retired names of the Slack views, apart from `retired` because importing Slack's libraries is slow."""
+
+from collections.abc import Iterator
+
+from bot.adapters.slack.views.blocks import LINE_MAX, Element, Message, context_block, text_run
+from bot.adapters.slack.views.digest import _items_by_severity, digest_footer, digest_verdict, split_digest
+from bot.adapters.slack.views.report import build_run_footer
+from bot.adapters.slack.views.verdict import verdict_message
+from bot.core.report.order import sort_worst_first
+from bot.core.report.report import Finding, HostReport, Report
+from bot.core.report.verdict import build_verdict
+from bot.core.sweep.digest import Digest
+from bot.core.sweep.sweep import Sweep
+
+
+def quoted_text(text: str, most: int = LINE_MAX) -> Element:
+    """A quotation."""
+    return {"type": "rich_text_quote", "elements": [text_run(text, most=most)]}
+
+
+def digest_messages(sweep: Sweep, digest: Digest, key: str, changes: int = 0) -> tuple[Message, ...]:
+    """Build the digest: the parent message, then messages for the thread with what did not fit.
+
+    `key` is the value of the buttons. `changes` is the number of proposals in the thread.
+    """
+    verdict, since = digest_verdict(sweep, digest)
+    said = [context_block(f"Fixes in the thread: {changes}")] if changes else []
+    return split_digest(verdict_message(verdict, (*said, *digest_footer(sweep, digest, key)), since))
+
+
+def hosts_with_news(digest: Digest) -> tuple[str, ...]:
+    """Hosts with new or worse findings, the most severe first."""
+    return tuple(dict.fromkeys(place.host for item in _items_by_severity(digest) for place in item.places))
+
+
+def report_message(report: Report, again: str = "") -> Message:
+    """The message of a run that has just ended. `again` are the words of the command that repeats it."""
+    verdict = build_verdict(report)
+    return verdict_message(verdict, build_run_footer(verdict, report.run, again or report.target))
+
+
+def severe_causes(report: Report) -> Iterator[tuple[HostReport, Finding]]:
+    """Every root cause that makes its host's status worse than ok."""
+    known = {place for cause in build_verdict(report).causes for place in cause.places}
+    for host in sort_worst_first(report.hosts):
+        yield from ((host, finding) for finding in host.findings if (host.host, finding.fingerprint) in known)
