@@ -5,8 +5,6 @@ container could name any file or device of the host. The path is therefore walke
 directory descriptors, which also holds while the container swaps the components.
 """
 
-from shlex import quote
-
 from bot.core.visit.scripts import read_script
 
 # O_PATH pins the file without opening it, so nothing that is swapped in for it is ever opened.
@@ -17,12 +15,8 @@ if not stat.S_ISREG(os.fstat(pin).st_mode): sys.exit(1)
 sys.stdout.buffer.write(open("/proc/self/fd/%d" % pin, "rb").read(int(sys.argv[2])))
 """
 
-# A shell has neither O_PATH nor O_NOFOLLOW. Without Python, the open file is compared with the directory entry before
-# anything is read. Files of procfs and sysfs look regular, but reading them can block or change the kernel's state.
-_READ_ENTRY = f"read_pinned={quote(_READ_PINNED)}" + read_script(__name__, "_container_files.read_entry.sh")
+_READ_ENTRY = read_script(__name__, "_container_files.read_entry.sh", READ_PINNED=_READ_PINNED)
 
-# `walked` is the directory that descriptor 7 holds, as a path without symlinks. After a symlink or `..` the walk starts
-# again at the root, so it cannot climb above it. The limit on steps ends symlink loops.
 _WALK = read_script(__name__, "_container_files.walk_root.sh")
 
 READ_INSIDE = _READ_ENTRY + _WALK + read_script(__name__, "_container_files.read_inside.sh")

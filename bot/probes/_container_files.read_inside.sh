@@ -1,3 +1,4 @@
+# Reads a file as a given process sees it.
 
 sees_host_files() { # pid, or 0 for the host
   [ "$1" = 0 ] || { [ "/proc/$1/root" -ef / ] && [ "/proc/$1/ns/mnt" -ef /proc/self/ns/mnt ]; }

@@ -1,3 +1,7 @@
+# Resolves a path below a container's root, so that no symlink can lead out of it.
+#
+# `walked` is the directory that descriptor 7 holds, as a path without symlinks. After a symlink or `..` the walk starts
+# again at the root, so it cannot climb above it. The limit on steps ends symlink loops.
 
 walk_root() { # root, path, byte limit
   todo=$2 walked= steps=0

@@ -1,3 +1,4 @@
+# Parses iptables and nftables rules, and calls the caller's deny() for each one that drops or rejects.
 
   function calls(to) { if (pass) up[tool, table, to] = up[tool, table, to] " " chain }
   function hooks(key, depth,   part, k, n, names, all) {

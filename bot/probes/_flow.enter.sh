@@ -1,5 +1,7 @@
+# Exits unless a flow was given, and defines `at`, which runs a command in the flow's network namespace.
 
 [ -n "${flow_to:-}" ] || { echo unasked; exit 0; }
+# shellcheck disable=SC2154 # set by other parts of the program: flow_pid
 at() { if [ "$flow_pid" -gt 0 ]; then nsenter -t "$flow_pid" -n "$@"; else "$@"; fi; }
 [ "$flow_pid" = 0 ] || at true 2>/dev/null || {
   echo "the network namespace cannot be entered: permission denied" >&2; exit 1

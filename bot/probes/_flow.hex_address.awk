@@ -1,3 +1,4 @@
+# Formats an address as IPVS prints it.
 
   function hexadecimal(to,   part, m, i, k, hex) { # as IPVS prints an address
     if (to !~ /:/) { split(to, part, "."); return sprintf("%02X%02X%02X%02X", part[1], part[2], part[3], part[4]) }

@@ -1,6 +1,7 @@
+# Prints the configuration that a keepalived process was started with.
 
 emit_configuration() ( # pid
-  file=@DEFAULT_PATH@ next=
+  file=$DEFAULT_CONFIG next=
   for word in $(tr '\000' '\n' <"/proc/$1/cmdline"); do
     if [ -n "$next" ]; then file=$word next=; continue; fi
     case $word in -f | --use-file) next=1 ;; --use-file=*) file=${word#*=} ;; -f?*) file=${word#-f} ;; esac

@@ -16,10 +16,7 @@ MAX_FILES = 1_000
 _VARIABLE = re.compile(r"\$\{?([A-Za-z_][A-Za-z0-9_]{0,63})\}?")
 _DEFINED = re.compile(r"\$([A-Za-z_][A-Za-z0-9_]{0,63})=(.{0,200})")
 
-_EMIT = read_script(__name__, "_keepalived_files.print_file.sh")
-_EMIT_CONFIGURATION = read_script(__name__, "_keepalived_files.print_configuration.sh").replace(
-    "@DEFAULT_PATH@", DEFAULT_PATH
-)
+_EMIT_CONFIGURATION = read_script(__name__, "_keepalived_files.print_configuration.sh", DEFAULT_CONFIG=DEFAULT_PATH)
 
 
 def define_readers(awk_filter: str, max_bytes: int) -> str:
@@ -28,7 +25,10 @@ def define_readers(awk_filter: str, max_bytes: int) -> str:
     They print `-- file PID PATH` and the filtered text for each file. The filter must remove secrets and keep `include`
     lines.
     """
-    return _EMIT.replace("MAX_BYTES", str(max_bytes)).replace("FILTER", awk_filter) + _EMIT_CONFIGURATION
+    emit = read_script(
+        __name__, "_keepalived_files.print_file.sh", MAX_CONFIG_BYTES=max_bytes, CONFIG_FILTER=awk_filter
+    )
+    return emit + _EMIT_CONFIGURATION
 
 
 class Statement(NamedTuple):

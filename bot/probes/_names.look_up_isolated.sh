@@ -1,3 +1,7 @@
+# Looks a name up with the host's tools, in a private mount namespace that has a container's resolver settings.
+#
+# unshare before util-linux 2.27 leaves mounts shared with the host, so nothing is mounted until they are private.
+# nscd would answer from the host's files. nslookup does not read the hosts file.
 
 name=$1 hosts=$2 conf=$3 sources=$4; shift 4
 mount -n --make-rprivate / || exit 125

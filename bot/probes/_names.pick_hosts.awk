@@ -1,3 +1,6 @@
+# Prints the entries of a hosts file for one name.
+#
+# A name that is missing from a truncated file may still be in the rest of it.
 
 { bytes += length($0) + 1; sub(/#.*/, ""); gsub(/\r/, " ") }
 $1 ~ /^[0-9A-Fa-f:.]+$/ && length($1) < 46 && found < 32 {

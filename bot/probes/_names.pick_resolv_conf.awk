@@ -1,3 +1,4 @@
+# Prints the well-formed settings of a resolv.conf.
 
 BEGIN {
   valid["nameserver"] = "^[0-9A-Fa-f:.]+(%[A-Za-z0-9_.-]+)?$"; valid["search"] = valid["domain"] = "^[A-Za-z0-9_.-]+$"

@@ -18,7 +18,7 @@ from bot.probes.units import SocketUnit, UnitsFacts, find_socket_unit
 
 MAX_STATEMENTS = 1_000
 """Statements that are read for one server. With more, its backlog is unknown."""
-PRINT_SERVER_CONFIG = read_script("bot.probes", "_server_config.sh", MAX_STATEMENTS=MAX_STATEMENTS)
+PRINT_SERVER_CONFIG = read_script(__name__, "_server_config.sh", MAX_STATEMENTS=MAX_STATEMENTS)
 """Defines the shell function `print_server_config PID`."""
 UNLIMITED = 2**31 - 1
 

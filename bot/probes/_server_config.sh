@@ -1,4 +1,3 @@
-# shellcheck shell=sh
 # Prints the statements of a server's configuration that decide its listen backlog. The server is never executed.
 
 option_values() { # pattern of the option names, command line
@@ -28,7 +27,6 @@ print_server_config() { # pid
   echo "server $1"
   for value in $(option_values --backlog "$command" | tr -cd '0-9\n'); do echo "config :0:--backlog $value"; done
   # The files of a container are not read: its links could lead anywhere on the host.
-  # shellcheck disable=SC3013 # dash, bash and busybox all have -ef
   [ "/proc/$master/root" -ef / ] || return 0
   case $comm in
     nginx) paths=$(option_values -c "$command"); paths=${paths:-/etc/nginx/nginx.conf} ;;
@@ -45,7 +43,7 @@ print_server_config() { # pid
     set --
     for path in $paths; do
       case $path in /*) ;; *) path=$base/$path ;; esac
-      [ ! -d "$path" ] || path=$path/*.cfg
+      [ ! -d "$path" ] || path="$path/*.cfg"
       # shellcheck disable=SC2086 # includes are globs
       set -- "$@" $path
     done

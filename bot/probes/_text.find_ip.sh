@@ -1,4 +1,5 @@
+# Puts the path of iproute2's ip into $ip.
 
-# by its path: a busybox sh has an ip of its own, which knows less
-for ip in /usr/sbin/ip /sbin/ip /usr/bin/ip /bin/ip; do [ ! -x $ip ] || break; done
-[ -x $ip ] || { echo "ip: not found" >&2; exit 127; }
+# Run by its path, because the shell of busybox prefers its own ip, which has fewer options.
+for ip in /usr/sbin/ip /sbin/ip /usr/bin/ip /bin/ip; do [ ! -x "$ip" ] || break; done
+[ -x "$ip" ] || { echo "ip: not found" >&2; exit 127; }

@@ -1,3 +1,4 @@
+# Finds the legacy and nft variants of iptables-save.
 
 find_savers() { # ip or ip6; puts the programs that print the rules of its tables into $legacy and $modern
   legacy= modern=

@@ -1,3 +1,4 @@
+# Lists all processes.
 
 list_processes() { # prints the pid of every process, that of its parent, and its start time
   grep -sH '' /proc/[0-9]*/stat | awk '

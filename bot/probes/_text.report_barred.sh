@@ -1,3 +1,4 @@
+# Reports a network namespace that this login may not enter.
 
 barred() { # namespace, pid: after a command failed there; tells of a namespace that this login may not enter
   [ -e "/proc/$2/net/dev" ] || return 0 # its process ended

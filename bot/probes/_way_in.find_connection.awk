@@ -1,3 +1,4 @@
+# Finds the SSH connection that the visit arrived on.
 
 function units_way(   places, came, n, path, k, line, look) { # returns the connection
   places = units_above(ENVIRON["VISIT"])

@@ -1,3 +1,4 @@
+# Lists processes with all their ancestors.
 
 function units_above(pids,   n, lowest, pid, at, line, part, field, places) { # says them and all processes above them
   for (n = split(pids, lowest); n; n--) for (pid = lowest[n]; pid != 0; pid = field[2]) {

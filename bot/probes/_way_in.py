@@ -50,7 +50,7 @@ CLIMB = read_script(__name__, "_way_in.list_ancestors.awk")
 FIND_WAY_IN = CLIMB + read_script(__name__, "_way_in.find_connection.awk")
 """awk: says lines that begin with "way", for :func:`split_way_in`."""
 
-FOLLOW_WAY_IN = f"climb='{CLIMB}'" + read_script(__name__, "_way_in.follow_connection.sh")
+FOLLOW_WAY_IN = read_script(__name__, "_way_in.follow_connection.sh", LIST_ANCESTORS=CLIMB)
 """sh: the function prints further lines that begin with "way"."""
 
 _ADDRESS = r"([0-9A-Fa-f.:]{2,45})(?:%([^ ]{1,20}))?"

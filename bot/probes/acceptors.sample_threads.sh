@@ -1,3 +1,5 @@
+# Samples the threads of the processes that should accept from a nearly full queue.
+# shellcheck disable=SC2086 # split into words on purpose
 
 printf '%s' "$CARRY" | awk '
   $1 == "queued" { queued[$3] = 1 } $1 == "accepts" { delete queued[$2] }
@@ -25,7 +27,7 @@ files= own= groups=
 set -- $held
 while [ $# -ge 4 ]; do
   case $files in *" /proc/$2/task/"*) ;; *)
-    files="$files $(echo /proc/$2/task/*/stat /proc/$2/task/*/wchan)"
+    files="$files $(echo "/proc/$2"/task/*/stat "/proc/$2"/task/*/wchan)"
     own="$own /proc/$2/limits /proc/$2/comm"
     while IFS=: read -r id kinds path; do
       case $id,$kinds in

@@ -1,3 +1,4 @@
+# Prints the IPv6 addresses that failed duplicate address detection.
 
 function addresses(   i, k, path, word, six) {
   spaces()

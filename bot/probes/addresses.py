@@ -70,7 +70,6 @@ GATHER = Gather(
     awk=read_script(__name__, "addresses.gather.awk"),
 )
 
-# The default route is the first row. The script stops there, because a router may have a million routes.
 SCRIPT = require_tools("grep", "ip") + read_script(__name__, "addresses.read_gateway.sh")
 
 _FAILED = re.compile(r"([0-9a-f]{32}) [0-9a-f]{1,8} [0-9a-f]{1,4} [0-9a-f]{1,4} ([0-9a-f]{1,4}) +(\S{1,60})")

@@ -1,3 +1,4 @@
+# Prints the state of every bond.
 
 function bonding(   k, path, found) {
   for (path in ROWS) if (path ~ /^\/proc\/[0-9]+\/net\/bonding\/[^\/]+$/) found = 1

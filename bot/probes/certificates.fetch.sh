@@ -1,4 +1,9 @@
+# Fetches the certificate of each selected listener.
+#
+# Without CA certificates and a configuration to load, openssl takes a sixth of the time. The script stops at the first
+# server that hangs.
 
+# shellcheck disable=SC2086 # split into words on purpose
 command -v openssl >/dev/null && command -v timeout >/dev/null || { echo 'lacks openssl'; exit 0; }
 export OPENSSL_CONF=/dev/null SSL_CERT_FILE=/dev/null SSL_CERT_DIR=/dev/null
 set -f; set -- $PLAN
@@ -10,6 +15,7 @@ while [ $# -ge 2 ]; do
   esac
   said=$(timeout 2 openssl s_client -connect "$at:$1" </dev/null 2>/dev/null)
   status=$?
+  # shellcheck disable=SC2086 # split into words on purpose
   case $said in
     *'-----BEGIN CERTIFICATE-----'*)
       said=${said#*-----BEGIN CERTIFICATE-----}

@@ -49,15 +49,12 @@ class CertificatesFacts(Facts):
     """Listeners on the usual ports of TLS, at most four."""
 
 
-# `listen_queues` carries the listeners. The lowest ports are taken, so that every visit asks the same ones.
 GATHER = Gather(
     ("/proc/stat",),
     skips="^(intr|softirq) ",
-    awk=read_script(__name__, "certificates.gather.awk").replace("MOST", str(MOST)),
+    awk=read_script(__name__, "certificates.gather.awk", CERTIFICATES_MAX_LISTENERS=MOST),
 )
 
-# Without authorities and settings to load, openssl takes a sixth of the time. After one server that hangs, no other is
-# asked.
 SCRIPT = read_script(__name__, "certificates.fetch.sh")
 
 _LISTENER = re.compile(r"listener (\d{1,5}) (\S{1,80})")

@@ -1,3 +1,4 @@
+# Prints the time, the clock source and the status of the time daemon.
 
 printf 'now '; date +%s
 read -r source </sys/devices/system/clocksource/clocksource0/current_clocksource && echo "clocksource $source"

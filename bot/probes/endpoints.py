@@ -22,7 +22,7 @@ MAX_ENDPOINTS = 200_000
 """Maximum number of endpoints over all services. It bounds the work for a list in which many addresses and ports
 multiply."""
 
-SCRIPT = read_script(__name__, "endpoints.query_api.sh").replace("@MAX_LIST_BYTES@", str(MAX_LIST_BYTES))
+SCRIPT = read_script(__name__, "endpoints.query_api.sh", MAX_LIST_BYTES=MAX_LIST_BYTES)
 
 
 class EndpointsFacts(Facts):

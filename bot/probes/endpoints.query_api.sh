@@ -1,3 +1,4 @@
+# Lists Kubernetes Services and EndpointSlices with a kubeconfig of the host.
 
 kubectl=
 for tool in kubectl /usr/local/bin/kubectl /opt/bin/kubectl /var/lib/rancher/rke2/bin/kubectl; do
@@ -14,13 +15,14 @@ do
   [ -r "$file" ] && [ $left -gt 0 ] && ! grep -qE '^ *(exec|auth-provider):' "$file" || continue
   left=$((left - 1))
   ask() {
+    # shellcheck disable=SC2086 # split into words on purpose
     HOME=/nonexistent KUBECACHEDIR=/dev/null timeout 2 $kubectl --kubeconfig "$file" --request-timeout=2s \
       get --raw "$1" 2>&1
   }
   list=/apis/discovery.k8s.io/v1/endpointslices
-  slices=$(ask "$list?resourceVersion=0" | head -c @MAX_LIST_BYTES@)
+  slices=$(ask "$list?resourceVersion=0" | head -c "$MAX_LIST_BYTES")
   case $slices in '{"kind":"EndpointSliceList"'*) ;; *) why="$file: ${slices:-$silent}"; continue ;; esac
-  services=$(ask '/api/v1/services?resourceVersion=0' | head -c @MAX_LIST_BYTES@)
+  services=$(ask '/api/v1/services?resourceVersion=0' | head -c "$MAX_LIST_BYTES")
   case $services in '{"kind":"ServiceList"'*) ;; *) why="$file: ${services:-$silent}"; continue ;; esac
   printf 'asked %s\n%s\n%s\n' "$file" "$services" "$slices"
   exit 0

@@ -52,7 +52,7 @@ class ExpectedPathsFacts(Facts):
     """The expected places, and what came of the attempts to reach them."""
 
 
-SCRIPT = read_script(__name__, "expected_paths.connect.sh").replace("@SCRIPT@", flow_attempts.SCRIPT)
+SCRIPT = flow_attempts.DEFINE_ATTEMPT + read_script(__name__, "expected_paths.connect.sh")
 _PATH = re.compile(r"^path (\S{1,300})\n", re.MULTILINE)
 
 

@@ -7,7 +7,6 @@ connects. The connection is in the shell variables that `bot.core.path.flow.ask_
 
 import re
 from collections.abc import Sequence
-from shlex import quote
 
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts, NoEvidence, NotApplicable, ParseError, Probe, Reading
@@ -161,11 +160,12 @@ if full and large:
 _DIAL = read_script(__name__, "flow_attempts.connect_with_bash.sh")
 
 
-SCRIPT = (
-    ENTER_FLOW
-    + f"try={quote(_TRY)} dial={quote(_DIAL)}\n"
-    + read_script(__name__, "flow_attempts.connect.sh").replace("DEADLINE", str(DEADLINE))
+SCRIPT = ENTER_FLOW + read_script(
+    __name__, "flow_attempts.connect.sh", DEADLINE=DEADLINE, PYTHON_CLIENT=_TRY, BASH_CLIENT=_DIAL
 )
+
+DEFINE_ATTEMPT = f"attempt() {{\n{SCRIPT}}}\n"
+"""`SCRIPT` as the shell function `attempt`. Call it in a subshell, because it may exit."""
 
 _WORD = r"answered|connected|sent|closed|mute|refused|unreachable|silent|no-port|forbidden|E[A-Z0-9]{2,15}|\?"
 _LINE = re.compile(rf"try (\d{{1,3}}) ({_WORD}) (\d{{1,6}}(?:\.\d+)?) (\S{{1,60}})(?: (\d{{1,5}}))?")

@@ -1,13 +1,14 @@
+# Captures packet headers in each given namespace while the flow is attempted.
 
 [ -n "${capture_pids:-}" ] || { echo unasked; exit 0; }
 command -v python3 >/dev/null || { echo 'no tool'; exit 0; }
 [ -e /proc/net/packet ] || { echo 'no sockets'; exit 0; }
-attempt() {@SCRIPT@}
-capture=@CAPTURE@
 for pid in $capture_pids; do
   enter=; [ "$pid" = 0 ] || enter="nsenter -t $pid -n"
-  $enter python3 -I -S -c "$capture" "$pid" @SECONDS@ @QUIET@ @MOST@ "$capture_filter" "$capture_rare" &
+  # shellcheck disable=SC2154 # set by other parts of the program: capture_filter, capture_rare
+  $enter python3 -I -S -c "$CAPTURE" "$pid" "$MAX_SECONDS" "$QUIET_SECONDS" "$MAX_PACKETS" \
+    "$capture_filter" "$capture_rare" &
 done
-[ "${flow_attempts:-0}" = 0 ] || { sleep @LEAD@; ( attempt ) >/dev/null; }
+[ "${flow_attempts:-0}" = 0 ] || { sleep "$LEAD_SECONDS"; ( attempt ) >/dev/null; }
 wait
 echo "clock $(date +%s)"

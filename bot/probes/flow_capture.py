@@ -108,14 +108,14 @@ end = now()
 print("end", pid, start, busy or end, end, struct.unpack("II", s.getsockopt(263, 6, 8))[1], flush=True)
 """
 
-SCRIPT = (
-    read_script(__name__, "flow_capture.capture.sh")
-    .replace("@SCRIPT@", flow_attempts.SCRIPT)
-    .replace("@CAPTURE@", quote(CAPTURE))
-    .replace("@SECONDS@", str(SECONDS))
-    .replace("@QUIET@", str(QUIET))
-    .replace("@MOST@", str(MOST))
-    .replace("@LEAD@", str(LEAD))
+SCRIPT = flow_attempts.DEFINE_ATTEMPT + read_script(
+    __name__,
+    "flow_capture.capture.sh",
+    CAPTURE=CAPTURE,
+    MAX_SECONDS=SECONDS,
+    QUIET_SECONDS=QUIET,
+    MAX_PACKETS=MOST,
+    LEAD_SECONDS=LEAD,
 )
 _WHY = {
     "no tool": "the host has no python3, which reads the packets; install it",

@@ -54,13 +54,11 @@ class FlowFilterFacts(Facts):
     """Packets that the IP layer lost without counting a reason, between the two looks or ever since."""
 
 
-# Only root is told which tables there are. A kernel without loadable modules has no /proc/modules, and asking loads
-# nothing there. IPVS takes packets out of the IP layer, which looks like a loss.
 SCRIPT = (
     ENTER_FLOW
     + require_tools("awk", "readlink")
     + PRINT_RULES
-    + read_script(__name__, "flow_filter.read_rules.sh").replace("@READ_RULES@", READ_RULES)
+    + read_script(__name__, "flow_filter.read_rules.sh", PARSE_RULES=READ_RULES)
 )
 
 _DENIAL = re.compile(

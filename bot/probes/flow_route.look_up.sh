@@ -1,4 +1,7 @@
+# Resolves the flow's destination, and prints its routes in both directions and its IPVS servers.
 
+# shellcheck disable=SC2086 # split into words on purpose
+# shellcheck disable=SC2154 # set by other parts of the program: flow_pid
 look() { # word, words for `ip route get`: its answer, then the card and the neighbour; sets $device and $source
   word=$1 device= next= source=; shift
   said=$(at ip -o route get "$@" 2>&1); status=$?
@@ -28,6 +31,7 @@ else
   case $flow_to in *:*) ;; *[!0-9.]*) found=$(resolve "$flow_to") || exit; echo "called $flow_to" ;; esac
 fi
 [ -z "$flow_known" ] || echo "called $flow_name $flow_known"
+# shellcheck disable=SC2154 # set by other parts of the program: flow_port, flow_protocol
 [ -n "$found" ] || { echo "asked $flow_to $flow_port $flow_protocol - - 0"; exit 0; }
 flow_to=${found%%"
 "*}; flow_to=${flow_to#name }
@@ -50,11 +54,11 @@ fi
 case $flow_to in *:*) set -- ipv6/conf/all/forwarding ;; *)
   set -- ipv4/ip_forward ipv4/conf/all/rp_filter ${flow_card:+"ipv4/conf/$flow_card/rp_filter"} ;;
 esac
+# shellcheck disable=SC2046 # split into words on purpose
 echo "asked $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_card:--}" $(cd /proc/sys/net && at cat "$@")
 echo "$found"
 table=/proc/net/ip_vs; [ "$flow_pid" = 0 ] || table=/proc/$flow_pid/net/ip_vs
-[ ! -r "$table" ] || awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" '
-@HEX_ADDRESS@
+[ ! -r "$table" ] || awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" "$HEX_ADDRESS"'
   BEGIN { want = toupper(protocol) " " hexadecimal(to) ":" sprintf("%04X", port) }
   $1 == "->" { if (on && n++ < 50) print "server", $2, $3, $4; next }
   { on = ($1 " " $2 == want) }' "$table"

@@ -88,10 +88,7 @@ class FlowRouteFacts(Facts):
 
 
 SCRIPT = (
-    ENTER_FLOW
-    + require_tools("ip")
-    + RESOLVE
-    + read_script(__name__, "flow_route.look_up.sh").replace("@HEX_ADDRESS@", HEX_ADDRESS)
+    ENTER_FLOW + require_tools("ip") + RESOLVE + read_script(__name__, "flow_route.look_up.sh", HEX_ADDRESS=HEX_ADDRESS)
 )
 
 _SETTINGS = 5

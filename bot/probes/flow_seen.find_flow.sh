@@ -1,3 +1,5 @@
+# Prints the listeners, conntrack entries and IPVS connections of the flow.
+# shellcheck disable=SC2154 # set by other parts of the program: flow_protocol, flow_port, flow_pid, flow_to
 
 # for TCP not -l, with which the kernel walks the table of connections, too; ss then leaves out the state
 case $flow_protocol in udp) kind=-lnu ;; *) kind='-nt state listening' ;; esac
@@ -5,6 +7,7 @@ case $flow_protocol in udp) kind=-lnu ;; *) kind='-nt state listening' ;; esac
 export PROC_NET_UDP=/proc/net/udp PROC_NET_UDP6=/proc/net/udp6
 if [ "$flow_port" != 0 ]; then
   # an old ss knows no -H
+  # shellcheck disable=SC2086 # split into words on purpose
   found=$(at ss -H $kind "sport = :$flow_port" 2>/dev/null || at ss $kind "sport = :$flow_port") || exit
   printf '%s\n' "$found" | sed -n 's/^ *\([0-9]\)/LISTEN \1/; /^[A-Z]*  *[0-9]/s/^/listen /p'
 fi
@@ -17,21 +20,21 @@ pick() { # the flows that begin with this destination: the first of them with an
     }'
 }
 # a shell would read one digit
+# shellcheck disable=SC2046 # split into words on purpose
 set -- $(cd /proc/sys/net/netfilter && at cat nf_conntrack_count nf_conntrack_udp_timeout nf_conntrack_max \
   nf_conntrack_buckets)
-while read -r name memory unit; do [ "$name" != MemAvailable: ] || break; done </proc/meminfo
+while read -r name memory _; do [ "$name" != MemAvailable: ] || break; done </proc/meminfo
 echo "table ${1:-0} ${3:-0} ${2:-0} ${4:-0} ${memory:-0}"
 if [ $# = 0 ]; then echo 'untracked this kernel tracks no connections'
-elif [ "$1" -gt MOST ]; then echo "untracked there are $1 tracked flows, too many to look through"
-elif [ -r $net/nf_conntrack ]; then grep -F " dst=$flow_to " $net/nf_conntrack | pick
+elif [ "$1" -gt "$MAX_TRACKED" ]; then echo "untracked there are $1 tracked flows, too many to look through"
+elif [ -r "$net/nf_conntrack" ]; then grep -F " dst=$flow_to " "$net/nf_conntrack" | pick
 elif [ "$(id -u)" != 0 ]; then echo 'untracked only root may read the tracked flows'
 elif [ -d /sys/module/nf_conntrack_netlink ] && command -v conntrack >/dev/null; then
   at conntrack -L -p "$flow_protocol" -d "$flow_to" --dport "$flow_port" | pick
 else echo 'untracked the host shows no list of tracked flows (/proc/net/nf_conntrack)'
 fi
-[ ! -r $net/ip_vs_conn ] || head -n BALANCED $net/ip_vs_conn |
-  awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" '
-@HEX_ADDRESS@
+[ ! -r "$net/ip_vs_conn" ] || head -n "$MAX_BALANCED" "$net/ip_vs_conn" |
+  awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" "$HEX_ADDRESS"'
     BEGIN { to = hexadecimal(to); port = sprintf("%04X", port); protocol = toupper(protocol) }
     $1 == protocol && $4 == to && $5 == port && n[$8 == "SYN_RECV"]++ < 10 { print "balanced", $2, $3, $6, $7, $8 }'
 :

@@ -71,9 +71,9 @@ class FlowSeenFacts(Facts):
     """Why there can be none in `tracked`: the kernel tracks no connections, or its list was not read; else empty."""
 
 
-_SCRIPT = ENTER_FLOW + read_script(__name__, "flow_seen.find_flow.sh").replace("@HEX_ADDRESS@", HEX_ADDRESS)
-
-SCRIPT = _SCRIPT.replace("MOST", str(MOST_TRACKED)).replace("BALANCED", str(MOST_BALANCED))
+SCRIPT = ENTER_FLOW + read_script(
+    __name__, "flow_seen.find_flow.sh", MAX_TRACKED=MOST_TRACKED, MAX_BALANCED=MOST_BALANCED, HEX_ADDRESS=HEX_ADDRESS
+)
 
 _TABLE = 5
 """Numbers that tell of the table of tracked flows."""

@@ -1,3 +1,6 @@
+# Selects the namespaces that may be dropping packets because forwarding is off.
+#
+# One other namespace with a gateway is enough to select a namespace, so `routes` only carries the first two.
 
 function forwarding(   i, k, path, word, strays, before, closed, guest, guests) {
   spaces()

@@ -60,7 +60,6 @@ class ForwardingFacts(PartialFacts):
     """Routers by namespace id. A namespace that gets no packets for others and is nobody's gateway is left out."""
 
 
-# One other namespace with a gateway is enough to look closer: `routes` carries the first two.
 GATHER = Gather(
     ("net/snmp", "net/snmp6"),
     awk=read_script(__name__, "forwarding.gather.awk"),

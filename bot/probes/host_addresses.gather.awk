@@ -1,3 +1,7 @@
+# Prints the local addresses of every namespace, and the host's MAC addresses.
+#
+# In fib_trie, an address is on the line before its type. A router has many routes in the same file, so only the
+# beginning is read.
 
 function host_addresses(   i, k, path, word, line, last, n, told, name) {
   spaces()

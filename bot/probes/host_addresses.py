@@ -34,8 +34,6 @@ class HostAddressesFacts(Facts):
     """Hardware address of each interface of the host's own namespace."""
 
 
-# In fib_trie an address stands on the line before what it is. The same file has a router's many routes, so it is not
-# read to the end there.
 GATHER = Gather(
     ("/sys/class/net/*/address", "net/if_inet6"),
     awk=read_script(__name__, "host_addresses.gather.awk"),

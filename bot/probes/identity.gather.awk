@@ -1,3 +1,4 @@
+# Prints the host's name, kernel, distribution, boot id and page size.
 
 function identity(   k, path, word, size, page) {
   say("hostname=" ROW["/proc/sys/kernel/hostname", 1]); say("kernel=" ROW["/proc/sys/kernel/osrelease", 1])

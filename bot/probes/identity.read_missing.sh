@@ -1,8 +1,6 @@
+# Prints the page size and the architecture if /proc did not have them.
 
 case $PLAN in *page*) echo "page_size=$(getconf PAGESIZE)" ;; esac
 case $PLAN in *machine*) ;; *) exit 0 ;; esac
-for tool in uname; do
-  command -v "$tool" >/dev/null || { echo "$tool: not found" >&2; exit 127; }
-done
-
+command -v uname >/dev/null || { echo "uname: not found" >&2; exit 127; }
 echo "machine=$(uname -m)"

@@ -103,8 +103,8 @@ _ROUGH = (
     "blocked for more than|nfs: server|ut of memory: Kill"
 )
 
-SCRIPT = require_tools("awk") + read_script(__name__, "kernel_log.read_log.sh").replace("ROUGH", _ROUGH).replace(
-    "MOST", str(MOST)
+SCRIPT = require_tools("awk") + read_script(
+    __name__, "kernel_log.read_log.sh", MESSAGE_PATTERN=_ROUGH, MAX_MESSAGES=MOST
 )
 
 _TIME = re.compile(r"\[\s*(\d{1,12}\.\d{1,9})\]")

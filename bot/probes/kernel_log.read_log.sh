@@ -1,11 +1,14 @@
+# Prints the network messages of the kernel log, with repeats counted.
 
+# shellcheck disable=SC2016 # this is code for another program
 complaints='
+    BEGIN { most = '$MAX_MESSAGES' }
     NR == 1 { # it tells how far back the log reaches
       if ($0 == "!") { none = 1; exit }
       print source " " substr($0, 1, 200)
     }
     # the first line may be a complaint, too: a log that was cleared, or has come round, begins anywhere
-    /ROUGH/ {
+    /'"$MESSAGE_PATTERN"'/ {
       time = "-"; text = substr($0, 1, 600)
       if (match(text, /\[ *[0-9]+\.[0-9]+\]/)) {
         time = substr(text, RSTART + 1, RLENGTH - 2); sub(/^ +/, "", time)
@@ -25,9 +28,9 @@ complaints='
       if (none || some && !NR) exit 1
       if (!NR) print source " "
       least = 0
-      if (n > MOST) { # the newest ones
+      if (n > most) { # the newest ones
         for (i = 1; i <= n; i++) seen[at[order[i]]] = 1
-        for (i = NR; i > 0; i--) if (i in seen && ++m == MOST) { least = i; break }
+        for (i = NR; i > 0; i--) if (i in seen && ++m == most) { least = i; break }
       }
       for (i = 1; i <= n; i++) {
         key = order[i]

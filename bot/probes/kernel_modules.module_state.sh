@@ -1,3 +1,7 @@
+# Reports whether a kernel module is loaded or can be.
+#
+# Bit 16 of CapEff is CAP_SYS_MODULE, which containers lack. Some distributions keep their modules elsewhere, so a
+# module is only missing if there is an index without it.
 
 module_state() {
   read -r release </proc/sys/kernel/osrelease; index=/lib/modules/$release/modules

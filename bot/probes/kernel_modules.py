@@ -9,8 +9,6 @@ from bot.probes._text import require_tools
 MODULES = ("vhost_net", "br_netfilter", "tcp_bbr", "sch_fq", "8021q", "bonding")
 STATES = frozenset({"loaded", "builtin", "missing", "disabled", "blocked", "loadable"})
 
-# Bit 16 of CapEff is CAP_SYS_MODULE, which containers lack. Some distributions keep their modules elsewhere, so a
-# module is only missing if there is an index without it.
 MODULE_STATE = read_script(__name__, "kernel_modules.module_state.sh")
 """sh: defines `module_state NAME`, which prints one of STATES."""
 

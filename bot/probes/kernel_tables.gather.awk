@@ -1,3 +1,7 @@
+# Prints the statistics of conntrack, the neighbour tables, softnet and the file table.
+#
+# netdev_max_backlog exists only in the initial network namespace. Conntrack has a row for each CPU in each namespace:
+# only the columns for drops and errors are kept, and only rows in which one is not 0.
 
 function kernel_tables(   i, k, machine, n, path, part) {
   spaces()

@@ -82,8 +82,6 @@ class KernelTablesFacts(Facts):
     """Bytes of memory still available (MemAvailable of /proc/meminfo); 0 when not reported."""
 
 
-# netdev_max_backlog exists only in the machine's own namespace. Conntrack has a row for each CPU in each namespace:
-# only columns that count losses or misfits are kept, and only rows in which one is not 0.
 GATHER = Gather(
     (
         "net/stat/nf_conntrack", "/proc/sys/net/core/netdev_max_backlog", "/proc/meminfo",

@@ -32,7 +32,7 @@ class LeftOpenFacts(Facts):
     tell."""
 
 
-SCRIPT = require_tools("awk", "ls") + f"pause={PAUSE}\n" + read_script(__name__, "left_open.recheck_sockets.sh")
+SCRIPT = require_tools("awk", "ls") + read_script(__name__, "left_open.recheck_sockets.sh", PAUSE=PAUSE)
 
 
 def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> LeftOpenFacts:

@@ -1,10 +1,12 @@
+# Counts how many of the finished sockets that `socket_fds` saw are still open after a pause.
 
 read -r up rest </proc/uptime
-set -- $(printf '%s\n' "$CARRY" | awk -v up="$up" -v pause=$pause '
+# shellcheck disable=SC2046 # split into words on purpose
+set -- $(printf '%s\n' "$CARRY" | awk -v up="$up" -v pause="$PAUSE" '
   $1 != "left-open" { next }
   $2 == "since" { printf "%.2f\n", up - $3 < pause ? pause - up + $3 : 0; next }
   { for (i = 5; i <= NF; i++) { sub(/:.*/, "", $i); print "/proc/" $3 "/fd/" $i } }')
-[ "$1" = 0.00 ] || sleep "$1" || sleep $pause
+[ "$1" = 0.00 ] || sleep "$1" || sleep "$PAUSE"
 shift
 read -r up rest </proc/uptime
 ls -ln "$@" /dev/null 2>/dev/null | awk -v up="$up" '

@@ -1,3 +1,7 @@
+# Prints the state and counters of every interface, and selects those that need ethtool.
+#
+# Only ls can show the target of a symbolic link. So the driver is read from `DRIVER` in the device's uevent file, and
+# the master from `INTERFACE` in the master's uevent file.
 
 function links(   at, path, k, n, part, name, where, drivers, masters, told) {
   at = "/sys/class/net/"

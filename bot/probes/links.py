@@ -90,8 +90,6 @@ _AT = "/sys/class/net/"
 COUNTERS = tuple(f"{_AT}*/device/net/*/statistics/rx_{name}_errors" for name in ("missed", "over", "crc", "length"))
 """The counters that /proc/net/dev adds up with others."""
 
-# Only ls can show the target of a symbolic link. So the driver is read from `DRIVER` in the device's uevent file, and
-# the master from `INTERFACE` in the master's uevent file.
 GATHER = Gather(
     (
         "/proc/net/dev", f"{_AT}*/carrier_changes", f"{_AT}*/device/uevent",
@@ -105,8 +103,6 @@ GATHER = Gather(
     awk=read_script(__name__, "links.gather.awk"),
 )  # fmt: skip
 
-# The Hyper-V driver stops and wakes its queues itself. The kernel's watchdog does not notice a lost wake-up there. nft
-# would load nf_tables, so it is only asked where that is in use.
 SCRIPT = FIND_RULE_SAVERS + read_script(__name__, "links.read_driver_counters.sh")
 
 _TABLE = "/proc/net/dev:"

@@ -1,3 +1,7 @@
+# Prints the driver counters of the selected NICs, and whether the firewall clamps the MSS.
+#
+# The Hyper-V driver stops and wakes its queues itself. The kernel's watchdog does not notice a lost wake-up there. nft
+# would load nf_tables, so it is only asked where that is in use.
 
 for name in $PLAN; do
   if [ "$name" = /rules ]; then

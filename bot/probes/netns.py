@@ -78,9 +78,7 @@ class NetnsFacts(PartialFacts):
     """Why this login may not see every process, one reason each. They are in `unseen`, too."""
 
 
-# The namespace of some processes cannot be read. `hidden` lists those of them that exist but have no readable stat
-# file.
-SCRIPT = require_tools("grep", "ls") + f"stat='{STAT_LINES}'\n" + read_script(__name__, "netns.identify.sh")
+SCRIPT = require_tools("grep", "ls") + read_script(__name__, "netns.identify.sh", STAT_LINES=STAT_LINES)
 
 _CONTAINER_LOG = re.compile(r"([a-z0-9.-]{1,253})_([a-z0-9-]{1,63})_([a-z0-9-]{1,63})-([0-9a-f]{64})\.log")
 _POD_DIRECTORY = re.compile(r"([a-z0-9-]{1,63})_([a-z0-9.-]{1,253})_([0-9a-f-]{32,36})")

@@ -1,9 +1,11 @@
+# Prints the unresolved neighbours that are the next hop of a route.
 
 hops() { # family, addresses (all without any); a router's tables are read in part
-  said=$($enter $ip -s "-$1" neigh show nud failed nud incomplete 2>/dev/null) ||
-    said=$($enter $ip "-$1" neigh show) || return
+  # shellcheck disable=SC2154 # set by other parts of the program: ip
+  said=$($enter "$ip" -s "-$1" neigh show nud failed nud incomplete 2>/dev/null) ||
+    said=$($enter "$ip" "-$1" neigh show) || return
   [ -n "$said" ] || return 0
-  { printf '%s\n' "$said"; echo; $enter $ip -o "-$1" route show table all | head -n 20000; } |
+  { printf '%s\n' "$said"; echo; $enter "$ip" -o "-$1" route show table all | head -n 20000; } |
     awk -v family="$1" -v wanted="$2" '
       BEGIN { n = split(wanted, word, ","); for (i = 1; i <= n; i++) asked[word[i]] = 1 }
       !NF { routes = 1; next }
@@ -16,6 +18,7 @@ hops() { # family, addresses (all without any); a router's tables are read in pa
       }
       END { for (to in told) print "hop " family " " hop[to] }'
 }
+# shellcheck disable=SC2086 # split into words on purpose
 set -- $PLAN
 while [ $# -ge 4 ]; do
   echo "in $1"

@@ -1,3 +1,7 @@
+# Selects the namespaces that have unresolved neighbours.
+#
+# The host's own neighbour table is always read. Reading one makes the kernel walk the entries of all namespaces, so the
+# others are only read if they ever sent an ICMP unreachable message.
 
 function next_hops(   i, k, word, watched, before, four, six) {
   spaces()

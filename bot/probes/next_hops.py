@@ -57,8 +57,6 @@ class NextHopsFacts(PartialFacts):
     """Next hops that do not answer, at most 50, default gateways first."""
 
 
-# In the host's own namespace the table of neighbours is always read. It lists those of one namespace, but goes through
-# those of all, so elsewhere it is read only if an "unreachable" message was ever sent there.
 GATHER = Gather(
     ("net/snmp", "net/snmp6"),
     awk=read_script(__name__, "next_hops.gather.awk"),

@@ -1,3 +1,6 @@
+# Selects the NICs that are dropping packets or running at a low speed.
+#
+# /proc/net/dev has the total of the packets that a driver had no room for. The first sample only carries a baseline.
 
 function nics(   k, n, path, part, name, cards, lost, queues, word, watched, before, slow) {
   for (path in ROWS) if (path ~ /^\/sys\/class\/net\/[^\/]+\/device\/uevent$/ && split(path, part, "/"))
@@ -20,7 +23,8 @@ function nics(   k, n, path, part, name, cards, lost, queues, word, watched, bef
     watched = 1; before[word[2]] = word[3]; slow[word[2]] = word[4]
   }
   for (name in cards)
-    if (!watched || slow[name] || lost[name] - before[name] >= FEW || queues - before["all"] >= FEW) ask(name)
+    if (!watched || slow[name] || lost[name] - before[name] >= NICS_MIN_DROPS ||
+      queues - before["all"] >= NICS_MIN_DROPS) ask(name)
 }
 function nics_slow(name, driver,   at, speed) { # whether its driver usually drives more
   at = "/sys/class/net/" name

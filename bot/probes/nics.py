@@ -43,14 +43,12 @@ class NicsFacts(Facts):
     """Cards by interface name; empty when there is nothing to ask."""
 
 
-# /proc/net/dev adds up all that a driver had no room for. The first sample only looks: what it carries is compared.
 GATHER = Gather(
     ("/proc/net/dev", "/proc/net/softnet_stat", *COUNTERS, f"{_AT}*/device/uevent"),
     first=(f"{_AT}*/device/net/*/speed", f"{_AT}*/device/net/*/duplex", f"{_AT}*/carrier"),
-    awk=read_script(__name__, "nics.gather.awk").replace("FEW", str(FEW)),
+    awk=read_script(__name__, "nics.gather.awk", NICS_MIN_DROPS=FEW),
 )
 
-# Interrupts belong to the PCI device: that is the parent of a virtio device.
 SCRIPT = read_script(__name__, "nics.read_settings.sh")
 
 _MODE = re.compile(r"\b(\d{2,7})base\w{1,20}/(?:Full|Half)")

@@ -1,3 +1,6 @@
+# Prints the ring sizes, link modes, IRQ affinity and RPS settings of the selected NICs.
+#
+# Interrupts belong to the PCI device, which is the parent of a virtio device.
 
 for name in $PLAN; do
   at=/sys/class/net/$name
@@ -11,7 +14,7 @@ for name in $PLAN; do
     done
     n=$(( n + 1 )); [ $n -lt 256 ] || break
   done
-  for file in $at/queues/rx-*/rps_cpus; do
+  for file in "$at"/queues/rx-*/rps_cpus; do
     read -r cpus <"$file" || continue
     case $cpus in *[!0,]*) echo "rps $cpus"; break ;; esac
   done

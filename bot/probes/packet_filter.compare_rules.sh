@@ -1,12 +1,17 @@
+# Prints the firewall rules whose drop counters are rising, and the container flows that conntrack never saw.
+#
+# nft lists the rules of iptables, too, but not the counters of their policies.
 
+# shellcheck disable=SC2034 # read by other parts of the program: within, families
+# shellcheck disable=SC2086 # split into words on purpose
 kinds=' ' guests= within= families=; set -- $PLAN
 [ "${1-}" != closed ] || { echo 'failed the packet filter'; exit 0; }
 while [ $# -gt 0 ]; do
   case $1 in guest) guests="$guests$2 $3 "; shift 3 ;; *) kinds="$kinds$1 "; shift ;; esac
 done
-@PRINT_RULES@
 { read -r began rest </proc/uptime; dump; sleep 1.5 || sleep 2
-  echo again; read -r ended rest </proc/uptime; dump; echo "between $began $ended"; } 2>/dev/null | awk '
+  echo again; read -r ended rest </proc/uptime; dump; echo "between $began $ended"; } 2>/dev/null |
+  awk "$PARSE_RULES"'
   function deny(count, text,   key) {
     if (count == "-" && text ~ /ct state invalid/) return # it hits the odd packet of a connection that ended
     key = tool "\t" table "\t" chain "\t" text; key = key "\t" seen[pass, key]++
@@ -14,7 +19,6 @@ done
     if (count != "-") { if (!(key in before) || count <= before[key]) return; count -= before[key] }
     found[++n] = count; at[n] = tool SUBSEP table SUBSEP chain; rule[n] = text
   }
-@READ_RULES@
   END {
     print "seconds " seconds; if (answers) print "answers"
     for (k = 1; k <= n; k++) {
@@ -22,10 +26,11 @@ done
       print "deny\t" found[k] "\t" part[1] "\t" part[2] "\t" part[3] "\t" hooks(at[k], 0) "\t" rule[k]
     }
   }'
+# shellcheck disable=SC2154 # set by other parts of the program: ip
 $ip -o -4 addr show
 # connections that wait for an answer, and whether they are in the host's table; a large one takes long to read
 count=$(cat /proc/sys/net/netfilter/nf_conntrack_count 2>/dev/null) || exit 0
-[ -n "$guests" ] && [ $count -gt 0 ] && [ $count -le 50000 ] && [ -r /proc/net/nf_conntrack ] || exit 0
+[ -n "$guests" ] && [ "$count" -gt 0 ] && [ "$count" -le 50000 ] && [ -r /proc/net/nf_conntrack ] || exit 0
 awk -v guests="$guests" '
   function number(hex,   k, n) {
     for (k = 1; k <= length(hex); k++) n = 16 * n + index("123456789ABCDEF", substr(hex, k, 1))

@@ -1,3 +1,7 @@
+# Counts the packets that IP lost without a reason, and requests the firewall rules if there are any.
+#
+# A kernel without /proc/modules has no loadable modules, so running nft cannot load one. IPVS takes packets out of the
+# IP layer, which looks like a loss, so nothing is concluded on a director.
 
 function packet_filter(   k, word, tools, path, lost, unsent, line, before, user) {
   tools = (ROWS["/proc/net/ip_tables_names"] ? " ip" : "") (ROWS["/proc/net/ip6_tables_names"] ? " ip6" : "")

@@ -86,8 +86,6 @@ class PacketFilterFacts(Facts):
     """The host's own IPv4 addresses without those of loopback; empty if the rules were not read."""
 
 
-# A kernel without loadable modules has no /proc/modules, and asking loads nothing there. IPVS takes packets out of the
-# IP layer, which looks like a loss, so nothing is concluded on a director.
 GATHER = Gather(
     (
         "net/snmp", "net/netstat", "/proc/net/ip_tables_names", "/proc/net/ip6_tables_names",
@@ -96,13 +94,11 @@ GATHER = Gather(
     awk=read_script(__name__, "packet_filter.gather.awk"),
 )  # fmt: skip
 
-# nft lists the rules of iptables, too, but not the counters of their policies.
 SCRIPT = (
     FIND_IP
     + require_tools("awk", "readlink")
-    + read_script(__name__, "packet_filter.compare_rules.sh")
-    .replace("@PRINT_RULES@", PRINT_RULES)
-    .replace("@READ_RULES@", READ_RULES)
+    + PRINT_RULES
+    + read_script(__name__, "packet_filter.compare_rules.sh", PARSE_RULES=READ_RULES)
 )
 
 _DENIAL = re.compile(

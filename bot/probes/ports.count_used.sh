@@ -1,10 +1,11 @@
+# Counts the ephemeral ports in use, by destination and by source address.
+# shellcheck disable=SC2086 # split into words on purpose
 
 decimal='function decimal(hex,   i, n) {
   n = 0; for (i = 1; i <= length(hex); i++) n = n * 16 + index("0123456789ABCDEF", substr(hex, i, 1)) - 1
   return n
 }'
 base=/proc/sys/net/ipv4
-usable='USABLE'
 files="$base/ip_local_port_range $base/ip_local_reserved_ports $base/tcp_tw_reuse $base/tcp_timestamps"
 look() { # a namespace whose sockets can hold half of its range
   cat "/proc/$1/net/tcp" "/proc/$1/net/tcp6" 2>/dev/null | awk -v limits="$*" "$decimal"'
@@ -40,7 +41,7 @@ enter() { # pid, sockets
     END {
       print ports_range(pid, value["ip_local_port_range"], value["ip_local_reserved_ports"], value["tcp_tw_reuse"],
         value["tcp_timestamps"], n)
-    }'"$usable")
+    }'"$USABLE_RANGE")
   [ -n "$limits" ] || return 0
   echo "range $limits"
   set -- $limits

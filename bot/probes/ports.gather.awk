@@ -1,11 +1,12 @@
+# Selects the namespaces with enough sockets to exhaust their ephemeral ports.
 
 function ports(   i, n, at, range, word) {
   spaces()
   at = "/proc/sys/net/ipv4/"
   for (i = 1; i <= SPACES; i++) {
     n = ports_used(net(i, "sockstat")) + ports_used(net(i, "sockstat6"))
-    if (i != OWN) { if (n >= INSIDE) ask("enter " PID[i] " " n); continue }
-    if (n < FEW) continue
+    if (i != OWN) { if (n >= PORTS_MIN_SOCKETS_INSIDE) ask("enter " PID[i] " " n); continue }
+    if (n < PORTS_MIN_SOCKETS) continue
     range = ports_range(PID[i], ROW[at "ip_local_port_range", 1], ROW[at "ip_local_reserved_ports", 1], \
       ROW[at "tcp_tw_reuse", 1], ROW[at "tcp_timestamps", 1], n)
     if (range == "") continue

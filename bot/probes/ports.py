@@ -121,16 +121,11 @@ GATHER = Gather(
         "net/sockstat", "net/sockstat6", f"{_AT}ip_local_port_range", f"{_AT}ip_local_reserved_ports",
         f"{_AT}tcp_tw_reuse", f"{_AT}tcp_timestamps",
     ),
-    awk=(
-        read_script(__name__, "ports.gather.awk").replace("INSIDE", str(FEW_INSIDE)).replace("FEW", str(FEW))
-        + _USABLE
-    ),
+    awk=read_script(__name__, "ports.gather.awk", PORTS_MIN_SOCKETS_INSIDE=FEW_INSIDE, PORTS_MIN_SOCKETS=FEW) + _USABLE,
 )  # fmt: skip
 
 SCRIPT = (
-    require_tools("grep", "awk", "cat")
-    + BARRED
-    + read_script(__name__, "ports.count_used.sh").replace("USABLE", _USABLE)
+    require_tools("grep", "awk", "cat") + BARRED + read_script(__name__, "ports.count_used.sh", USABLE_RANGE=_USABLE)
 )
 
 _WORDS = {"range": (7,), "group": (6, 8), "source": (6,)}

@@ -1,3 +1,4 @@
+# Computes how many ephemeral ports are usable.
 
 function ports_range(pid, range, kept, reuse, stamps, sockets,   word, end, n, i, usable, low, high, kept_of) {
   if (split(range, word, " ") < 2) return ""

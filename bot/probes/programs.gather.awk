@@ -1,3 +1,7 @@
+# Groups the processes by user, cgroup and name.
+#
+# The name comes last on each line, because it may contain anything. The script reads two links: `exe` for a name that
+# the kernel truncated, and `ns/net` to find the pod of a container's process.
 
 function programs(   k, n, pid, word, path, user, key, m, row, count, first, last, least, oldest, told) {
   path = "/proc/owner"
@@ -20,7 +24,8 @@ function programs(   k, n, pid, word, path, user, key, m, row, count, first, las
   programs_users(row, m)
   for (k = 1; k <= 2 * m; k++) { # those of the host first
     key = row[k > m ? k - m : k]; pid = oldest[key]
-    if ((k > m) != (key ~ /docker|kubepods|containerd|libpod|crio|lxc|machine\.slice/) || told++ >= SHOWN) continue
+    if ((k > m) != (key ~ /docker|kubepods|containerd|libpod|crio|lxc|machine\.slice/)) continue
+    if (told++ >= PROGRAMS_MAX_SHOWN) continue
     say("run " count[key] " " pid " " first[key] " " last[key] " " (key in least ? least[key] : "-") " " key)
     if (length(NAME[pid]) >= 15) ask("/proc/" pid "/exe")
     if (k > m) ask("/proc/" pid "/ns/net")

@@ -52,13 +52,11 @@ class ProgramsFacts(PartialFacts):
     """Programs of the host itself first, then those in containers; at most 1000."""
 
 
-# One line for each user, cgroup and name, which comes last, for it may contain anything. Of a long name only the
-# program's file tells the end, and of a container's process its namespace tells the pod: the script reads these links.
 GATHER = Gather(
     ("pid/stat", "pid/cgroup", "pid/limits"),
     skips="^Max [^o]|^Limit ",
     more="stat -c '/proc/owner:%u %n' /proc/[0-9]*\n",
-    awk=read_script(__name__, "programs.gather.awk").replace("SHOWN", str(SHOWN)),
+    awk=read_script(__name__, "programs.gather.awk", PROGRAMS_MAX_SHOWN=SHOWN),
 )
 
 SCRIPT = "ls -ldn $PLAN 2>/dev/null\n:\n"

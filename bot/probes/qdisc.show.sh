@@ -1,7 +1,8 @@
+# Prints the qdiscs of the host, and of the namespaces with unaccounted sockets.
 
-# by its path: a busybox sh may have a tc of its own, which tells no statistics
-for tc in /usr/sbin/tc /sbin/tc /usr/bin/tc /bin/tc; do [ ! -x $tc ] || break; done
-[ -x $tc ] || { echo "tc: not found" >&2; exit 127; }
+# Run by its path, because the shell of busybox may prefer its own tc, which prints no statistics.
+for tc in /usr/sbin/tc /sbin/tc /usr/bin/tc /bin/tc; do [ ! -x "$tc" ] || break; done
+[ -x "$tc" ] || { echo "tc: not found" >&2; exit 127; }
 nl='
 '
 far=
@@ -11,12 +12,13 @@ case $CARRY in *adrift*)
   set +f; unset IFS ;;
 esac
 echo "in $NETNS_SELF"
-$tc -s qdisc show || exit
+"$tc" -s qdisc show || exit
 f=/proc/sys/net/core/default_qdisc
 [ ! -r $f ] || { read -r kind <$f; echo "default_qdisc $kind"; }
+# shellcheck disable=SC2086 # split into words on purpose
 set -- $far
 while [ $# -ge 2 ]; do
-  [ "$1" = "$NETNS_SELF" ] || ! rows=$(nsenter -t "$2" -n $tc -s qdisc show) || printf 'in %s\n%s\n' "$1" "$rows"
+  [ "$1" = "$NETNS_SELF" ] || ! rows=$(nsenter -t "$2" -n "$tc" -s qdisc show) || printf 'in %s\n%s\n' "$1" "$rows"
   shift 2
 done
 :

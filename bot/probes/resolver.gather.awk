@@ -1,3 +1,4 @@
+# Prints resolv.conf, and selects the DNS servers to query, including those behind a local stub.
 
 function resolver(   k, path, word, told, n, stub, own, named, more) {
   path = "/etc/resolv.conf"

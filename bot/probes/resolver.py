@@ -92,8 +92,7 @@ GATHER = Gather(
     awk=read_script(__name__, "resolver.gather.awk"),
 )
 
-# `nd` (6e 64) is the id of the query. A socket may report a refusal only at the next try, which is soon enough.
-SCRIPT = read_script(__name__, "resolver.query_servers.sh").replace("@ASK@", _ASK.replace("'", "'\\''"))
+SCRIPT = read_script(__name__, "resolver.query_servers.sh", BASH_CLIENT=_ASK)
 
 _SERVER = re.compile(r"[0-9A-Fa-f:.]{2,50}(?:%[A-Za-z0-9_.-]{1,32})?")
 _ASKED = re.compile(r"asked (\S{2,90}) (silent|refused|unreachable|answered (\d{1,6}) ([1-3]) ([0-9a-f]{2}|-))")

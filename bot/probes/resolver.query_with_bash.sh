@@ -1,3 +1,5 @@
+# shellcheck shell=bash
+# Queries each DNS server over bash's /dev/udp.
 
 question() { # a name, and its type: puts the packet into $packet, as a format of printf
   packet='nd\1\0\0\1\0\0\0\0\0\0'; rest=${1:+$1.}
@@ -12,7 +14,9 @@ ask() {
   { exec 5<>"/dev/udp/$1/53"; } 2>/dev/null || { echo "asked $1 unreachable"; return; }
   question "$new.example.com" 1; now; began=$now; result=silent
   for try in 1 2 3; do
+    # shellcheck disable=SC2059 # the packet is written as a printf format
     printf "$packet" >&5; said=$(hear); now
+    # shellcheck disable=SC2086 # split into words on purpose
     case $said in
       *[Rr]efused*) result=refused; break ;;
       *host*|*[Uu]nreachable*) result=unreachable; break ;;
@@ -32,13 +36,16 @@ also() {
   { exec 5<>"/dev/udp/$2/53"; } 2>/dev/null || return
   question "$3" "$4"
   for try in 1 2; do
+    # shellcheck disable=SC2059 # the packet is written as a printf format
     printf "$packet" >&5; said=$(hear)
+    # shellcheck disable=SC2086 # split into words on purpose
     case $said in ' 6e 64 '*) set -- "$1" "$2" $said; echo "$1 $2 $6"; return ;; esac
   done 2>/dev/null
 }
 behind() { # the shell itself reads the first byte: no process for servers that are well
   result=silent; question "$new.example.com" 1
   { exec 5<>"/dev/udp/$1/53"; } 2>/dev/null && for try in 1 2 3; do
+    # shellcheck disable=SC2059 # the packet is written as a printf format
     printf "$packet" >&5; read -r -t 1 -n 1 -u 5 said && { result=answered; break; }
   done 2>/dev/null
   echo "behind $1 $result"

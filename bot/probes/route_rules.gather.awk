@@ -1,3 +1,4 @@
+# Requests the routing rules if the host has routes on more than one interface.
 
 function route_rules(   path, line, word, first, n) {
   path = "/proc/net/route"

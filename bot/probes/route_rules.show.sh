@@ -1,4 +1,6 @@
+# Prints the routing rules, the size of each table and the addresses.
 
+# shellcheck disable=SC2154 # set by other parts of the program: ip
 rules=$($ip -4 rule show) || exit
 printf '%s\n' "$rules"
 nl='

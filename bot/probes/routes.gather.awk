@@ -1,3 +1,8 @@
+# Prints the default and reject routes of every namespace, and the interfaces that have routes.
+#
+# The table may be long, so it is filtered row by row: default routes, rejected networks, and each interface once. The
+# file is empty in a namespace that never had a route, so one header line is printed for every readable file. The first
+# two namespaces with a gateway are carried for `forwarding`.
 
 function routes(   i, gateways) {
   spaces()

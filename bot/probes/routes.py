@@ -47,9 +47,6 @@ class RoutesFacts(Facts):
     """Routing tables by namespace id."""
 
 
-# The table may be long, so it is filtered row by row: default routes, rejected networks, and each interface once. The
-# file is empty in a namespace that never had a route, so one header line is printed for every readable file. The first
-# two namespaces with a gateway are carried for `forwarding`.
 GATHER = Gather(
     (),
     awk=read_script(__name__, "routes.gather.awk"),

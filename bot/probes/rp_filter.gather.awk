@@ -1,3 +1,4 @@
+# Prints the host's rp_filter settings, and selects the namespaces in which the filter dropped packets.
 
 function rp_filter(   i, path, part) {
   if (OWN) say("in " ID[OWN])

@@ -1,4 +1,6 @@
+# Prints the rp_filter settings of the selected namespaces.
 
+# shellcheck disable=SC2086 # split into words on purpose
 set -- $PLAN
 while [ $# -ge 2 ]; do
   echo "in $1"

@@ -1,3 +1,9 @@
+# Prints the peers that are not acknowledging retransmissions or probes.
+#
+# It uses these columns of /proc/net/tcp: the state (01 established, 02 SYN-SENT, 08 CLOSE-WAIT, 0A listening), the send
+# queue, the timer (01 retransmission, 04 zero window probe) with its remaining time, the number of retries, and the
+# RTO. Times are in hundredths of a second. The RTO starts at 0.2 s or more and doubles with each retry, up to two
+# minutes.
 
 function silent_peers(   i, path, open, again, word, six) {
   for (i = 1; i <= SPACES; i++) {
@@ -68,7 +74,7 @@ function silent_peers_tell(clients,   k, key, word, at) {
   for (k = 1; k <= silent_peers_keys; k++) {
     key = silent_peers_key[k]
     if (substr(key, length(key)) != clients) continue
-    if (silent_peers_told++ >= SHOWN) { silent_peers_more++; continue }
+    if (silent_peers_told++ >= SILENT_PEERS_MAX_SHOWN) { silent_peers_more++; continue }
     split(key, word, " "); split(silent_peers_local[key], at, ":")
     say(sprintf("peer %s %s %d %d %d %d %.0f %d %.0f %s %d", word[1], silent_peers_address(word[2]), \
       silent_peers_hex(word[3]), clients, silent_peers_open[key], silent_peers_connects[key], silent_peers_bytes[key], \

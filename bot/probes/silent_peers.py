@@ -58,12 +58,9 @@ class SilentPeersFacts(PartialFacts):
     """Number of further peers that are not listed. They are clients, unless there are very many servers."""
 
 
-# Of /proc/net/tcp: the state (01 established, 02 SYN-SENT, 08 CLOSE-WAIT, 0A listening), what waits, the timer (01 to
-# send again, 04 to ask a peer whose window is closed), when it runs out, the number of tries, and its length. Times are
-# hundredths of a second. The length doubles with each try, up to two minutes, and begins with 0.2 s or more.
 GATHER = Gather(
     ("net/snmp", "net/netstat", "net/sockstat6"),
-    awk=read_script(__name__, "silent_peers.gather.awk").replace("SHOWN", str(SHOWN)),
+    awk=read_script(__name__, "silent_peers.gather.awk", SILENT_PEERS_MAX_SHOWN=SHOWN),
 )
 
 _PEER = re.compile(

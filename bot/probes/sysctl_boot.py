@@ -63,10 +63,12 @@ class SysctlBootFacts(Facts):
 # Other lines stay on the host: some sysctls are secrets (tcp_fastopen_key, stable_secret).
 _NAMES = "|".join(sorted({key.rpartition(".")[2] for key in KEYS}))
 
-SCRIPT = (
-    require_tools("grep", "readlink")
-    + f"names='{_NAMES}' directories='{' '.join(DIRECTORIES)}' modules='{' '.join(MODULES.values())}'\n"
-    + read_script(__name__, "sysctl_boot.read_files.sh")
+SCRIPT = require_tools("grep", "readlink") + read_script(
+    __name__,
+    "sysctl_boot.read_files.sh",
+    KEY_PATTERN=_NAMES,
+    DIRECTORIES=" ".join(DIRECTORIES),
+    MODULES=" ".join(MODULES.values()),
 )
 
 _FILE = re.compile(

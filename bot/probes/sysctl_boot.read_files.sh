@@ -1,19 +1,20 @@
+# Prints the network sysctls that the host's configuration files set at boot.
 
 show() { # role, file
   [ -e "$2" ] && [ ! -d "$2" ] || return 0
   [ -r "$2" ] || { echo "$2: permission denied" >&2; exit 1; }
   printf '%s %s\n' "$1" "$2"
   [ ! -L "$2" ] || printf 'target %s\n' "$(readlink -f "$2")"
-  [ ! -f "$2" ] || { echo "lines $(grep -ac . "$2")"; grep -anE "^[^#;=]*($names|[*?[])" "$2"; }
+  [ ! -f "$2" ] || { echo "lines $(grep -ac . "$2")"; grep -anE "^[^#;=]*($KEY_PATTERN|[*?[])" "$2"; }
 }
-for directory in $directories; do for file in "$directory"/*.conf; do show drop-in "$file"; done; done
+for directory in $DIRECTORIES; do for file in "$directory"/*.conf; do show drop-in "$file"; done; done
 show conf /etc/sysctl.conf
 
 if grep -sqiE "^ENABLED=[\"']?yes" /etc/ufw/ufw.conf; then
   file=$(grep -s '^IPT_SYSCTL=' /etc/default/ufw); file=${file##*IPT_SYSCTL=}; file=${file#[\"\']}
   show ufw "${file%%[\"\' ]*}"
 fi
-for module in $modules; do
+for module in $MODULES; do
   [ ! -e "/sys/module/$module/initstate" ] || grep -sqE "^[[:space:]]*$module(_ipv4)?([[:space:]]|\$)" /etc/modules \
     /etc/modules-load.d/*.conf /usr/lib/modules-load.d/*.conf || echo "late $module"
 done

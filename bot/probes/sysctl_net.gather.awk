@@ -1,3 +1,4 @@
+# Prints the host's network sysctls, and selects the other namespaces that show signs of trouble.
 
 function sysctl_net(   i, k, n, again, before, watched, waits, word, path) {
   for (k = 1; k <= LINES; k++) {
@@ -14,14 +15,15 @@ function sysctl_net(   i, k, n, again, before, watched, waits, word, path) {
   }
   if (!OWN) return
   say("in " ID[OWN])
-  n = split("PATHS", path)
+  n = split(SYSCTL_NET_PATHS, path)
   for (k = 1; k <= n; k++) if (ROWS[path[k]]) say(path[k] ":" ROW[path[k], 1])
 }
 function sysctl_net_amiss(i,   k, n, name, path, word) {
-AMISS
+  n = split(SYSCTL_NET_ERROR_COUNTERS, name) # file, group and name of each
+  for (k = 1; k < n; k += 3) if (counter(net(i, name[k]), name[k + 1], name[k + 2]) > 0) return 1
   if (counter6(net(i, "snmp6"), "Udp6RcvbufErrors") > 0) return 1
   path = net(i, "sockstat")
   for (k = 1; k <= ROWS[path]; k++)
-    if (ROW[path, k] ~ /^TCP: / && split(ROW[path, k], word)) return word[3] + word[7] >= MANY
+    if (ROW[path, k] ~ /^TCP: / && split(ROW[path, k], word)) return word[3] + word[7] >= SYSCTL_NET_MANY_SOCKETS
   return 0
 }

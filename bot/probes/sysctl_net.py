@@ -89,20 +89,18 @@ _PATHS = tuple(_ROOT + key.replace(".", "/") for key in KEYS)
 
 GATHER = Gather(
     ("net/sockstat", "net/netstat", "net/snmp", "net/snmp6", *_PATHS),
-    awk=read_script(__name__, "sysctl_net.gather.awk")
-    .replace("PATHS", " ".join(_PATHS))
-    .replace("MANY", str(MANY))
-    .replace(
-        "AMISS",
-        "".join(
-            f'  path = net(i, "{file}"); n = split("{" ".join(names)}", name)\n'
-            f'  for (k = 1; k <= n; k++) if (counter(path, "{group}", name[k]) > 0) return 1\n'
-            for (file, group), names in _AMISS.items()
+    awk=read_script(
+        __name__,
+        "sysctl_net.gather.awk",
+        SYSCTL_NET_PATHS=" ".join(_PATHS),
+        SYSCTL_NET_MANY_SOCKETS=MANY,
+        SYSCTL_NET_ERROR_COUNTERS=" ".join(
+            f"{file} {group} {name}" for (file, group), names in _AMISS.items() for name in names
         ),
     ),
 )
 
-SCRIPT = require_tools("grep") + f"keys='{' '.join(_PATHS)}'\n" + read_script(__name__, "sysctl_net.read_namespaces.sh")
+SCRIPT = require_tools("grep") + read_script(__name__, "sysctl_net.read_namespaces.sh", SYSCTL_PATHS=" ".join(_PATHS))
 
 
 _EXPECTED = "/proc/sys/KEY:VALUE in a namespace"

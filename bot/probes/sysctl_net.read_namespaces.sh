@@ -1,7 +1,10 @@
+# Prints the network sysctls of the selected namespaces.
 
+# shellcheck disable=SC2086 # split into words on purpose
 set -- $PLAN
+# shellcheck disable=SC2086 # split into words on purpose
 while [ $# -ge 2 ]; do
-  echo "in $1"; nsenter -t "$2" -n grep -sH '' $keys
+  echo "in $1"; nsenter -t "$2" -n grep -sH '' $SYSCTL_PATHS
   status=$?
   [ $status -le 2 ] || exit $status
   shift 2

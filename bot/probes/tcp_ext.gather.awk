@@ -1,7 +1,11 @@
+# Prints the protocol counters of every namespace.
+#
+# snmp6 has one counter per line and is converted to a header and a row like the other files. Each header is printed
+# only once for all namespaces, and not again in the last sample: headers are the longest part, and always the same.
 
 function tcp_ext(   i, k, n, part, path, line, name, shown, wanted, names, values, word) {
   spaces()
-  n = split("WANTED", word)
+  n = split(TCP_EXT_IPV6_COUNTERS, word)
   for (k = 1; k <= n; k++) wanted[word[k]] = 1
   for (i = 1; i <= SPACES; i++) {
     for (part = 1; part <= 2; part++) {

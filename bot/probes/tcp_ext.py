@@ -55,15 +55,13 @@ class TcpExtFacts(Facts):
     """Counters by namespace id. A namespace that did not exist for the whole visit is left out."""
 
 
-# snmp6 has one counter per line and is converted to a header and a row like the other files. Each header is printed
-# only once for all namespaces, and not again in the last sample: headers are the longest part, and always the same.
 GATHER = Gather(
     ("net/netstat", "net/snmp", "net/snmp6"),
     skips=(
         "^Icmp6(In([^P]|P[^k])|Out([^DP]|P[^k]))|^Ip6In([^ANRT]|NoE|Tr)|^Ip6Out[^RND]|^Ip6(ReasmO|FragO|FragC)|"
         "^Udp6(Out|Mem|InC|Ign)|^UdpLite6|^(Udp|Icmp)Lite:|^IcmpMsg:|^MPTcpExt:"
     ),
-    awk=read_script(__name__, "tcp_ext.gather.awk").replace("WANTED", " ".join(SIX)),
+    awk=read_script(__name__, "tcp_ext.gather.awk", TCP_EXT_IPV6_COUNTERS=" ".join(SIX)),
 )
 
 

@@ -1,11 +1,13 @@
+# Prints the retransmitting connections, and pings their peers to detect an MTU black hole.
 
 # two packets of each size; whoever answers one of them is reached
 echo_of() { # namespace, address, size of the packet with its headers
   family=-4; head=28; case $2 in *:*) family=-6; head=48 ;; esac
-  said=$($enter ping $family -n -q -c 2 -i 0.3 -W 1 -M do -s $(( $3 - head )) "$2" 2>&1); status=$?
+  said=$($enter ping $family -n -q -c 2 -i 0.3 -W 1 -M 'do' -s $(( $3 - head )) "$2" 2>&1); status=$?
   case $said in *'essage too long'*) status=2 ;; *transmitted*) ;; *) status=2 ;; esac
   echo "echo $1 $2 $3 $status"
 }
+# shellcheck disable=SC2086 # split into words on purpose
 set -- $PLAN
 while [ $# -ge 2 ]; do
   enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
@@ -13,7 +15,7 @@ while [ $# -ge 2 ]; do
     barred "$1" "$2" || exit 1
     rows=
   }
-  rows=$(printf '%s\n' "$rows" | grep -v '^State' | awk -v id="$1" -v shown=$shown '@FOUND@')
+  rows=$(printf '%s\n' "$rows" | grep -v '^State' | awk -v id="$1" -v shown="$MAX_SHOWN" "$PARSE_SOCKETS")
   printf '%s\n' "$rows"
   # established, sent again three times and more, and more waiting than one segment holds
   for path in $(printf '%s\n' "$rows" | awk '

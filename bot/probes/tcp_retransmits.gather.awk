@@ -1,3 +1,7 @@
+# Selects the namespaces that are retransmitting.
+#
+# A hanging connection retransmits more and more rarely, so one retransmission is enough to enter the namespace. With
+# more than 2000 connections it takes three, because listing them is expensive.
 
 function tcp_retransmits(   i, path, again, before, word, open) {
   spaces()

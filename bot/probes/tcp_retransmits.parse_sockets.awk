@@ -1,3 +1,4 @@
+# Prints one row for each retransmitting connection in the output of `ss -tino`.
 
   function field(name, at, rest) {
     at = index($0, " " name ":"); if (!at) return 0

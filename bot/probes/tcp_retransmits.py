@@ -97,8 +97,6 @@ class TcpRetransmitsFacts(PartialFacts):
 
 _FOUND = read_script(__name__, "tcp_retransmits.parse_sockets.awk")
 
-# A hanging connection retransmits more and more rarely, so one retransmission is enough to enter the namespace. With
-# more than 2000 connections it takes three, because listing them is expensive.
 GATHER = Gather(
     ("net/snmp",),
     awk=read_script(__name__, "tcp_retransmits.gather.awk"),
@@ -106,9 +104,8 @@ GATHER = Gather(
 
 SCRIPT = (
     require_tools("ss", "grep", "awk")
-    + f"shown={SHOWN}\n"
     + BARRED
-    + read_script(__name__, "tcp_retransmits.find_connections.sh").replace("@FOUND@", _FOUND)
+    + read_script(__name__, "tcp_retransmits.find_connections.sh", MAX_SHOWN=SHOWN, PARSE_SOCKETS=_FOUND)
 )
 
 _ROW = re.compile(

@@ -1,4 +1,6 @@
+# Prints the UDP sockets that dropped datagrams, and their owners.
 
+# shellcheck disable=SC2086 # split into words on purpose
 rows=$(grep -sHE '^ *[0-9]+: .* [1-9][0-9]* *$' $PLAN)
 printf '%s\n' "$rows"
 [ "$SAMPLE" != 1 ] && [ -n "$rows" ] || exit 0
@@ -13,5 +15,6 @@ owners=$({ printf '%s\n' "$rows"; echo -; ls -ln /proc/[0-9]*/fd 2>/dev/null; } 
 printf '\n%s\n' "$owners"
 files=; set -- $owners
 while [ $# -ge 3 ]; do files="$files /proc/$2/stat /proc/$2/cgroup"; shift 3; done
-[ -z "$files" ] || grep -sHE "$stat"'|^[0-9]*:[^:]*:' $files
+# shellcheck disable=SC2086 # split into words on purpose
+[ -z "$files" ] || grep -sHE "$STAT_LINES"'|^[0-9]*:[^:]*:' $files
 :

@@ -1,3 +1,4 @@
+# Selects the namespaces with UDP receive buffer errors.
 
 function udp_sockets(   i, errors, word, before) {
   spaces()

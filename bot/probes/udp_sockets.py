@@ -74,9 +74,7 @@ GATHER = Gather(
     awk=read_script(__name__, "udp_sockets.gather.awk"),
 )
 
-SCRIPT = (
-    require_tools("grep", "awk", "ls") + f"stat='{STAT_LINES}'\n" + read_script(__name__, "udp_sockets.find_drops.sh")
-)
+SCRIPT = require_tools("grep", "awk", "ls") + read_script(__name__, "udp_sockets.find_drops.sh", STAT_LINES=STAT_LINES)
 
 _PORT = re.compile(r"([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})")
 

@@ -1,3 +1,6 @@
+# Prints the service manager and, without systemd, the services that have a pid file.
+#
+# Without systemd, services are known by their pid files.
 
 if [ -d /run/systemd/system ]; then manager=systemd
 elif [ -d /run/openrc ]; then manager=openrc

@@ -1,3 +1,4 @@
+# Prints the service manager and the visit's own SSH connection.
 
 function units(   came, k, listed, manager, how) {
   came = units_way(); listed = ROWS["services"] - 1; manager = ROW["services", 1]

@@ -1,4 +1,6 @@
+# Prints the services with their processes.
 
+# shellcheck disable=SC2086 # split into words on purpose
 set -f; set -- $PLAN; set +f
 how=$1; shift
 case $how in

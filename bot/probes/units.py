@@ -70,7 +70,6 @@ class UnitsFacts(PartialFacts):
     """Active socket units by name; empty without systemd."""
 
 
-# Without systemd, services are known by their pid files.
 _MANAGER = read_script(__name__, "units.find_manager.sh")
 
 GATHER = Gather(

@@ -1,4 +1,6 @@
+# Prints the veth interfaces and the named network namespaces.
 
+# shellcheck disable=SC2154 # set by other parts of the program: ip
 links=$($ip -o link show type veth) || exit
 [ -z "$links" ] || printf '%s\n' "$links"
 echo
@@ -11,9 +13,6 @@ case $links in
     exit 0 ;;
   *) exit 0 ;;
 esac
-for tool in grep; do
-  command -v "$tool" >/dev/null || { echo "$tool: not found" >&2; exit 127; }
-done
-
+command -v grep >/dev/null || { echo "grep: not found" >&2; exit 127; }
 grep -sE ' - nsfs ' /proc/self/mountinfo
 :

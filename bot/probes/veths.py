@@ -61,8 +61,6 @@ class VethsFacts(PartialFacts):
     """Interfaces whose other end is deserted, at most 50, those of container runtimes first."""
 
 
-# Only mounts of namespaces are read here. Without a named namespace there is nothing to check, and the script does not
-# run.
 GATHER = Gather(
     ("/proc/self/mountinfo",),
     skips="^[0-9]+ [0-9]+ [0-9]+:[0-9]+ .* - ([^n ]|n[^s ]|ns[^f ])[^ ]* ",

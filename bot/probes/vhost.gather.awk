@@ -1,3 +1,4 @@
+# Finds the QEMU processes.
 
 function vhost(   k, n, many) {
   n = processes()

@@ -1,3 +1,4 @@
+# Prints the network options of each virtual machine, and whether it uses vhost-net.
 
 set -- /sys/class/net/*/tun_flags
 tap=no; [ ! -e "$1" ] || tap=yes
@@ -23,6 +24,7 @@ for pid in $PLAN; do
     { last = $0; wanted = last ~ /^-(-?netdev|-?net|-?nic|-?device|-?name)$/ }' |
     grep -E '^--?(name|nic|net|netdev) |virtio-net|netdev'
 done
+# shellcheck disable=SC2086 # split into words on purpose
 ls -ln $fds 2>/dev/null | awk '
   /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); pid = part[3] }
   $NF == "/dev/vhost-net" { count[pid]++ }

@@ -159,7 +159,7 @@ def test_the_current_value_can_be_made_persistent_once(tmp_path: Path) -> None:
 
 def test_secret_sysctls_stay_on_the_host(tmp_path: Path) -> None:
     (tmp_path / "a.conf").write_text(f"net.ipv4.tcp_fastopen_key = 00-secret\n{KEY} = 1\n")
-    script = sysctl_boot.SCRIPT.replace("directories='", f"directories='{tmp_path} ")
+    script = sysctl_boot.SCRIPT.replace("DIRECTORIES='", f"DIRECTORIES='{tmp_path} ")
     text = subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True).stdout
     assert f"2:{KEY} = 1" in text
     assert "00-secret" not in text

@@ -10,7 +10,9 @@ import pytest
 
 from bot.probes import keepalived
 from bot.probes._container_files import READ_INSIDE
-from bot.probes.ipvs.script import _READ_SETTINGS
+from bot.probes._keepalived_files import define_readers
+from bot.probes.ipvs.keepalived import FILTER
+from bot.probes.ipvs.script import _READ_KEEPALIVED, _READ_SETTINGS
 from tests.probes.container import install_busybox, needs_container, run_beside, write_files
 
 pytestmark = needs_container
@@ -120,6 +122,7 @@ def test_the_configuration_of_an_ipvs_owner_comes_from_its_container_only(
     write_files(tmp_path, {"outside": text})
     root = write_files(tmp_path / "root", {"real": text, file: "-> /real" if inside else f"-> {tmp_path}/outside"})
     # Without nsenter the script does not run ipvsadm, which would load ip_vs into this machine's kernel.
-    script = f"nsenter() {{ :; }}; tables=$container SAMPLE=1\n{READ_INSIDE}{_READ_SETTINGS}"
+    functions = READ_INSIDE + define_readers(FILTER, 100_000) + _READ_KEEPALIVED
+    script = f"nsenter() {{ :; }}; tables=$container SAMPLE=1\n{functions}{_READ_SETTINGS}"
     (done,) = run_beside(root, [script], program=program)
     assert bool(re.search(rf"^(owner|excluded) \d+ {line}$", done.stdout, re.MULTILINE)) is inside

@@ -183,5 +183,5 @@ def test_all_probes_together_fit_into_the_environment() -> None:
     words = shlex.shlex(kept, posix=True)
     words.whitespace_split, words.commenters = True, ""
     sizes = {name: len(text.encode()) for name, _, text in (next(words).partition("=") for _ in range(4))}
-    assert sizes.keys() == {"lib", "asks", "reads", "tray_lib"}
+    assert sizes.keys() == {"lib", "asks", "reads", "batch_lib"}
     assert max(sizes.values()) < 120_000, sizes

@@ -1,7 +1,9 @@
+# Applies a change: checks the preconditions, arms the automatic rollback, runs the steps and verifies the result.
 
 # arm: start the automatic revert. It gets its text and not the name of a file, which may be gone when it is needed. It
 # says who it is as soon as it waits.
 arm() {
+  # shellcheck disable=SC2016 # this is code for another program
   DEADMAN=$(NETDIAG_UNDO=$UNDO setsid "$SH" -c 'eval "$NETDIAG_UNDO"' "$E/undo" \
     </dev/null 2>/dev/null 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- &)
   [ -n "$DEADMAN" ] || { put void; refuse unarmed 'the automatic revert could not be started'; }
@@ -22,6 +24,7 @@ failed() {
 }
 
 main() {
+  # shellcheck disable=SC2086 # split into words on purpose
   need $TOOLS $REVERSIBLE
   lock "$WAIT" || busy
   clock

@@ -1,3 +1,4 @@
+# Confirms an applied change: cancels the automatic rollback, then runs the steps that make it persistent.
 
 main() {
   need timeout od tr dd date mv sleep id

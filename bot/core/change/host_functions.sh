@@ -1,3 +1,5 @@
+# Functions that all change programs share: the lock, the ledger, checks, steps and the framed answer.
+# shellcheck disable=SC2034 # read by other parts of the program: WAITED, STATE, AT, UNREAD, OVERDUE
 
 umask 077
 set -f
@@ -49,6 +51,7 @@ now() {
 born() {
   BORN=
   { read -r line <"/proc/$1/stat"; } 2>/dev/null || return 1
+  # shellcheck disable=SC2086 # split into words on purpose
   set -- ${line##*) }
   [ "$1" = Z ] || BORN=${20}
 }
@@ -63,6 +66,7 @@ self() {
 
 # alive "PID START BOOT": is that very process still there?
 alive() {
+  # shellcheck disable=SC2086 # split into words on purpose
   set -- $1
   read -r boot </proc/sys/kernel/random/boot_id
   [ "$#" = 3 ] && [ "$3" = "$boot" ] && born "$1" && [ "$BORN" = "$2" ]
@@ -195,6 +199,7 @@ hear() {
     case $line in "$1 "*) END=${line#* }; break ;; esac
     [ "${#SAID}" -ge 65536 ] || SAID="$SAID $line"
   done
+  # shellcheck disable=SC2086 # split into words on purpose
   set -- $SAID
   SAID=$*
 }
@@ -222,6 +227,7 @@ check() {
   look "$@"
   case $STATUS in '' | 125) UNREAD=yes ;; esac
   same=equals printed='=' errors=-
+  # shellcheck disable=SC2268 # some shells misread a value such as ! or (
   [ "x$FLAT" = "x$expected" ] || { same=differs; hex "$FLAT"; printed=$HEX; }
   [ "$STATUS" = 0 ] || { hex "$ERRORS"; errors=$HEX; }
   holds=0

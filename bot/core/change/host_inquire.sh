@@ -1,3 +1,4 @@
+# Reports the state of a change from the ledger and from the host.
 
 main() {
   need timeout od tr dd date mkdir mv rm sleep id

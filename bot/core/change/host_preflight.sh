@@ -1,3 +1,4 @@
+# Reports missing tools, and whether logind would kill the automatic rollback at logout.
 
 number=0
 for tool in "$@"; do

@@ -1,3 +1,4 @@
+# Rolls a change back, automatically if it is not confirmed in time, or manually with `sh undo now`.
 
 # revive: a shell that cannot start a process ends. While the process table is full, begin again in this very process,
 # once a second.
@@ -7,6 +8,7 @@ revive() {
   began=$UP
   while [ "$UP" = "$began" ]; do uptime; done
   export NETDIAG_UNDO="$TEXT"
+  # shellcheck disable=SC2016 # this is code for another program
   exec "$SH" -c 'eval "$NETDIAG_UNDO"' "$E/undo" again
 }
 
@@ -36,6 +38,7 @@ by_hand() {
 
 # Run by itself unless confirmed in time; by hand: sh undo now
 main() {
+  # shellcheck disable=SC2034 # read by other parts of the program: UNDOING
   UNDOING=yes OVER= TEXT=${NETDIAG_UNDO:-}
   unset NETDIAG_UNDO
   [ "${1:-}" != now ] || by_hand

@@ -1,3 +1,4 @@
+# Functions that detect a logind session and move a process out of it.
 
 # in_session: is this process in a logind session? LOGIN is the uid of the session's user.
 in_session() {

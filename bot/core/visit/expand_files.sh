@@ -1,4 +1,6 @@
-files_of() { # patterns, net/NAME and pid/NAME among them; puts the paths into $files
+# Functions that list the files for the gather functions.
+
+files_of() { # patterns; expands net/NAME and pid/NAME, and puts the paths into $files
   files= each= ofall=; set -f
   for file in $1; do
     case $file in
@@ -8,13 +10,16 @@ files_of() { # patterns, net/NAME and pid/NAME among them; puts the paths into $
     esac
   done
   [ -z "$each$ofall" ] || files="$files$(
+    # shellcheck disable=SC2086 # split into words on purpose
     set -- $NETNS
+    # shellcheck disable=SC2086 # split into words on purpose
     while [ $# -ge 3 ]; do printf " /proc/$2/%s" $each; shift 3; done
     set +f
     for file in $ofall; do printf " %s/$file" /proc/[0-9]*; done
   )"
   set +f
 }
-sizes() { # of every descriptor table, as lines of /proc/sizes: one by ls tells them with the namespaces
+sizes() { # prints the size of every descriptor table; find_namespaces may have read them already
+  # shellcheck disable=SC2046 # split into words on purpose
   if [ -n "$SIZES" ]; then printf '%s\n' "$SIZES"; else stat -c '/proc/sizes:%s %n' $(printf ' %s/fd' /proc/[0-9]*); fi
 }

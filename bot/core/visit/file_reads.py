@@ -1,4 +1,4 @@
-r"""Holds the shell and awk code that reads the host's files once for all probes of a sample, with one grep and one awk.
+r"""Loads the shell and awk code that reads the host's files once for all probes of a sample, with one grep and one awk.
 
 A probe's `Gather.awk` is a function with the probe's name. It has no arguments. Its parameter list declares all its
 variables, because awk has no other local variables. The names of its helper functions begin with the name of the probe.

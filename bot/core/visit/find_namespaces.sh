@@ -1,7 +1,15 @@
-namespaces() { # puts them into $NETNS, for a shell that is process $1
+# Functions that list the host's network namespaces in $NETNS.
+#
+# One ls reads all links and, if needed, the sizes of the descriptor tables (shown since Linux 6.2).
+# For a link that cannot be read, ls prints no arrow. Only numbers and these paths reach the `eval`.
+# Without root most links are closed, but everybody may read the network files of a process: two processes whose net/dev
+# has the same inode are in the same namespace.
+
+find_namespaces() { # pid of the visit's shell; sets and exports $NETNS and the other NETNS_ variables
   NETNS= NETNS_TOTAL=0 NETNS_SELF= NETNS_UNREAD= NETNS_CLOSED= NETNS_NAMELESS= closed=
+  # shellcheck disable=SC2046 # split into words on purpose
   eval "$(ls -lnd $(printf ' %s/ns/net' /proc/[0-9]*; [ -z "$sized" ] || printf ' %s/fd' /proc/[0-9]*) |
-    awk -v self="$1" -v most="MOST" '
+    awk -v self="$1" -v most="$MAX_NETNS" '
     $NF ~ /^net:\[[0-9]+\]$/ {
       split($(NF - 2), part, "/"); pid = part[3] + 0; id = substr($NF, 6, length($NF) - 6)
       if (!(id in least)) { total++; least[id] = pid } else if (pid < least[id]) least[id] = pid
@@ -18,13 +26,16 @@ namespaces() { # puts them into $NETNS, for a shell that is process $1
       print "\047"
     }')"
   NETNS=${NETNS%"$nl"} SIZES=${SIZES%"$nl"}
-  [ -z "$closed" ] || kin "$1" $NETNS
+  # shellcheck disable=SC2086 # split into words on purpose
+  [ -z "$closed" ] || add_closed_processes "$1" $NETNS
   export NETNS NETNS_TOTAL NETNS_SELF NETNS_UNREAD NETNS_CLOSED NETNS_NAMELESS
 }
-kin() { # the visit's shell, and $NETNS: adds the processes of $closed to it, by their files
-  # some of the words are ids and numbers of processes: as paths they lead nowhere, or to a process too many
+# Adds the processes in $closed, whose namespace link is unreadable, to $NETNS by the inode of their net/dev.
+add_closed_processes() { # pid of the visit's shell, then the words of $NETNS
+  # Namespace ids and process counts are tried as pids too. That is harmless, and saves a loop.
+  # shellcheck disable=SC2046,SC2086 # split into words on purpose
   eval "$(ls -id $(printf ' /proc/%s/net/dev' "$@" $closed) | awk -v self="$1" -v known="$*" -v closed="$closed" \
-    -v own="$NETNS_SELF" -v total="$NETNS_TOTAL" -v most="MOST" '
+    -v own="$NETNS_SELF" -v total="$NETNS_TOTAL" -v most="$MAX_NETNS" '
     $1 ~ /^[0-9]+$/ && $2 ~ /^\/proc\/[0-9]+\/net\/dev$/ { split($2, part, "/"); file[part[3]] = $1 }
     END {
       n = split(known, word, " ")

@@ -1,3 +1,4 @@
+# Loads the output of grep into ROW, and defines the functions that every probe's gather function can call.
 
 function start(   n, word, i) {
   n = split(ENVIRON["NETNS"], word)
@@ -23,7 +24,7 @@ function index_of(path,   k, n, at, title, group, word) { # finds pairs of lines
   for (k = 1; k < ROWS[path]; k++) {
     title = ROW[path, k]; at = index(title, ":"); group = substr(title, 1, at)
     if (!at || (path, group) in NUMBERS || substr(ROW[path, k + 1], 1, at) != group) continue
-    if (title != TITLE[group]) { # mostly the same as in the namespace before
+    if (title != TITLE[group]) { # usually the same as in the previous namespace, so the columns are reused
       TITLE[group] = title; LAYOUTS++
       for (n = split(title, word); n; n--) COLUMN[LAYOUTS, word[n]] = n
       LATEST[group] = LAYOUTS
@@ -63,12 +64,13 @@ function uptime(   line, word) {
   if ((getline line <"/proc/uptime") < 1) return UP
   close("/proc/uptime"); split(line, word); return word[1]
 }
-function shut(name,   k) { # in a tray: the section, where that is all of it; else what its script begins with
+# In the batch: prints the whole section if the probe's script need not run, and otherwise hands the shell its start.
+function emit_section(name,   k) {
   if (!ASKED) {
     printf "\n%s+ %s %d %s\n", MARK, name, SAMPLE, UP
     for (k = 1; k <= SAID; k++) print BODY[k]
     printf "\n%s- %s %d %s 0\n%s=\n", MARK, name, SAMPLE, uptime(), MARK
-    print "finished " name >CODE
+    print "mark_done " name >CODE
   } else {
     printf "begun_%s='", name >CODE
     for (k = 1; k <= SAID; k++) print quoted(BODY[k]) >CODE
@@ -76,13 +78,13 @@ function shut(name,   k) { # in a tray: the section, where that is all of it; el
     for (k = 1; k <= ASKED; k++) print quoted(PLAN[k]) >CODE
     print "'" >CODE
   }
-  glance()
+  emit_carry()
 }
-function glance(   k) { # what is carried alone
-  for (k = 1; k <= KEEPS; k++) print "keep '" quoted(KEPT[k]) "'" >CODE
+function emit_carry(   k) { # hands the carried lines to the shell, and resets the buffers for the next probe
+  for (k = 1; k <= KEEPS; k++) print "add_to_carry '" quoted(KEPT[k]) "'" >CODE
   SAID = ASKED = KEEPS = 0
 }
-function alone(   k) { # with caps of its own
+function alone(   k) { # prints the results of a probe that runs outside the batch
   for (k = 1; k <= SAID; k++) print BODY[k]
   for (k = 1; k <= ASKED; k++) print PLAN[k] >CODE
   for (k = 1; k <= KEEPS; k++) print KEPT[k] >"/proc/self/fd/4"

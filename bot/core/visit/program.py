@@ -9,9 +9,10 @@ error. A section that is missing, slow, too long or garbled makes its own probe 
 (a failure stays alone). The program writes nothing on the host (reading changes nothing) and runs at low priority.
 
 The load on the host depends mostly on the number of processes. The limits for one section take three programs and seven
-processes. So all samples first run together under one time limit and one byte limit (`tray`), and files that several
-probes need are read once for all of them (`bot.core.visit.file_reads`). Sections that fail there run again, each under
-its own limits (`section`). `bot.core.visit.shell` holds the shell code; `bot.core.visit.output` parses the output.
+processes. So all samples first run together under one time limit and one byte limit (`run_batch`), and files that
+several probes need are read once for all of them (`bot.core.visit.file_reads`). Sections that fail there run again,
+each under its own limits (`section`). `bot.core.visit.shell` loads the shell code; `bot.core.visit.output` parses the
+output.
 
 The environment of a probe's script:
 
@@ -27,7 +28,7 @@ The environment of a probe's script:
 - `$PLAN`: what the probe's `gather` function asked for.
 - `$VISIT`: pid of the shell that runs the whole program.
 - File descriptor 4: lines written there are in `$CARRY` for all later sections of the visit (64 kB at most), so that a
-  later sample can read less than the first.
+  later sample can read less than the first. `docs/host-scripts.md` lists the lines that netdiag's probes carry.
 """
 
 import math
@@ -44,7 +45,7 @@ from bot.core.visit.probe import SAMPLES, Probe, Sampling
 from bot.core.visit.shell import GATHER, HEAD, LIB, TRAY
 
 _SECTION_OVERHEAD = 4_096  # marks and the head of standard error
-_TRAY_SECONDS = 8
+_BATCH_SECONDS = 8
 _KILL_SECONDS = 1.5  # seconds that `timeout -k 1` may need beyond its limit
 _PAUSE = 10.0  # seconds for everything without a limit of its own, on a busy host and a slow network
 
@@ -92,7 +93,7 @@ def _compose_kept_part(probes: Sequence[Probe[Any]], window: float) -> str:
     plan = [(sample, asked) for sample in range(1, SAMPLES + 1) if (asked := _probes_in_sample(probes, sample))]
     asks, reads = _shell_variables(probes, plan)
     program = [
-        f"lib={quote(LIB)}\nasks={quote(asks)}\nreads={quote(reads)}\ntray_lib={quote(TRAY)}\n{HEAD}",
+        f"lib={quote(LIB)}\nasks={quote(asks)}\nreads={quote(reads)}\nbatch_lib={quote(TRAY)}\n{HEAD}",
         f"spaces={spaces}\nnow; began=$cs last=$cs\n",
         _run_together(probes, plan, window) if len(probes) > 1 else "alone=yes\n",
     ]
@@ -147,7 +148,7 @@ def longest_silence(probes: Sequence[Probe[Any]], window: float = 3.0) -> float:
 @lru_cache(maxsize=16)
 def _compute_silence(probes: Sequence[Probe[Any]], window: float) -> float:
     limits = [float(section_seconds(probe)) for probe in probes]
-    return window + max([window + _TRAY_SECONDS, *limits]) + _KILL_SECONDS + _PAUSE
+    return window + max([window + _BATCH_SECONDS, *limits]) + _KILL_SECONDS + _PAUSE
 
 
 def _probes_in_sample(probes: Sequence[Probe[Any]], sample: int) -> list[Probe[Any]]:
@@ -215,7 +216,7 @@ def _run_together(probes: Sequence[Probe[Any]], plan: Sequence[tuple[int, Sequen
     begin = ["now; began=$cs last=$cs\n"]
     if any(map(_needs_namespaces, probes)):
         sized = any(probe.gather.more == SIZES for probe in probes if probe.gather)
-        begin.append(f'sized={"yes" if sized else ""}\nnamespaces "$self"\n')
+        begin.append(f'sized={"yes" if sized else ""}\nfind_namespaces "$self"\n')
     seconds, size = _common_limits(probes, window)
     texts = []
     for root in (True, False):
@@ -224,7 +225,7 @@ def _run_together(probes: Sequence[Probe[Any]], plan: Sequence[tuple[int, Sequen
             steps.append(_take_sample(probes, sample, asked, root=root, window=window))
         texts.append(quote("".join(steps)))
     every, plain = texts
-    return f'steps={every}\n[ "$uid" = 0 ] || steps={plain}\ntray {seconds} {size} "$steps"\n'
+    return f'steps={every}\n[ "$uid" = 0 ] || steps={plain}\nrun_batch {seconds} {size} "$steps"\n'
 
 
 def _take_sample(
@@ -238,12 +239,14 @@ def _take_sample(
     names = _join_names(asked, root)
     calls = " ".join(quote(probe.idle.word) for probe in asked if probe.idle)
     wait = f"wait_until {_sample_times(sample, window)}\n" if sample > 1 else ""
-    take = f"! stirred {calls} || {wait}" if wait and all(probe.idle for probe in asked) else wait
+    take = f"! any_carried {calls} || {wait}" if wait and all(probe.idle for probe in asked) else wait
     take += _export_next_sample(asked, sample, window)
-    take += f'sample {sample} "$files_{sample}" "$skips_{sample}" "$more_{sample}" '
+    take += f'take_sample {sample} "$files_{sample}" "$skips_{sample}" "$more_{sample}" '
     take += f"'{gathering}' '{watching}' '{names}'\n"
     words = _trigger_words(asked) if 1 < sample < SAMPLES else ()
-    return f"if stirred {' '.join(words)}; then\n{take}else calm {sample} '{names}'\nfi\n" if words else take
+    if not words:
+        return take
+    return f"if any_carried {' '.join(words)}; then\n{take}else skip_sample {sample} '{names}'\nfi\n"
 
 
 def _trigger_words(probes: Sequence[Probe[Any]]) -> Sequence[str]:
@@ -261,7 +264,7 @@ def _common_limits(probes: Sequence[Probe[Any]], window: float) -> tuple[int, in
     sample.
     """
     longest = max(int(section_seconds(probe)) for probe in probes)
-    return math.ceil(window) + min(_TRAY_SECONDS, 2 * longest), 2 * SAMPLES * max(probe.max_bytes for probe in probes)
+    return math.ceil(window) + min(_BATCH_SECONDS, 2 * longest), 2 * SAMPLES * max(probe.max_bytes for probe in probes)
 
 
 def _sample_times(sample: int, window: float) -> str:

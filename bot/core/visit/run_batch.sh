@@ -1,56 +1,63 @@
-keep() { [ ${#CARRY} -gt 64000 ] || { CARRY=$CARRY$1$nl; printf 'c %s\n' "$1" >&6; }; }
-begin() { # when the section before ended
+# Functions that run all probes in one shell, under one time limit and one byte limit.
+# shellcheck disable=SC2154 # set by other parts of the program: nl, mark, up, files, begun, idle, script
+
+add_to_carry() { [ ${#CARRY} -gt 64000 ] || { CARRY=$CARRY$1$nl; printf 'c %s\n' "$1" >&6; }; }
+begin_section() { # name, first lines; the start time is the end of the previous section
   printf '\n%s+ %s %s %s\n%s' "$mark" "$1" "$SAMPLE" "$up" "$2"
 }
-finish() { now; printf '\n%s- %s %s %s 0\n%s=\n' "$mark" "$1" "$SAMPLE" "$up" "$mark"; finished "$1"; }
-finished() { echo "done $1 $SAMPLE" >&6; told="$told$1 "; }
-stirred() { # words: whether one of them is carried
+end_section() { now; printf '\n%s- %s %s %s 0\n%s=\n' "$mark" "$1" "$SAMPLE" "$up" "$mark"; mark_done "$1"; }
+mark_done() { echo "done $1 $SAMPLE" >&6; completed="$completed$1 "; }
+any_carried() { # words; succeeds if $CARRY contains one of them
   for word in "$@"; do case $CARRY in *"$word"*) return 0 ;; esac; done
   return 1
 }
-gather() { # patterns, lines to skip, more lines, names, names that only look; what they ask for is kept
+# Runs the gather functions with one grep and one awk. Sets begun_NAME and plan_NAME for each script that must run.
+run_gathers() { # file patterns, lines to skip, code for more lines, probes, probes that only take a baseline
   [ -n "$4$5" ] || return 0
   program= run=start\(\)$nl
-  for name in $4; do program="$program\$awk_$name" run="$run$name(); shut(\"$name\")$nl"; done
-  for name in $5; do program="$program\$awk_$name" run="$run$name(); glance()$nl"; done
+  for name in $4; do program="$program\$awk_$name" run="$run$name(); emit_section(\"$name\")$nl"; done
+  for name in $5; do program="$program\$awk_$name" run="$run$name(); emit_carry()$nl"; done
   eval "program=\$awk_lib$program"
   files_of "$1"; now
+  # shellcheck disable=SC2086 # split into words on purpose
   code=$({ echo "$mark $up"; grep -sHvE "$2" $files /dev/null; eval "$3"; } 3>&- 6>&- |
     awk "$program END {$nl$run print \"whole=yes\" >CODE$nl}" 9>&1 >&3 3>&- 6>&-)
   case $nl$code in *"${nl}whole=yes") eval "$code" ;; esac
 }
-one() { # a section among others in one shell, without caps of its own; what ends badly is asked again, alone
-  case $told in *" $1 "*) return ;; esac
+# Runs a probe's script in a subshell. If it fails, it is not marked as done, so `section` runs it again on its own.
+run_script() { # probe
+  case $completed in *" $1 "*) return ;; esac
   eval "script=\$ask_$1 begun=\${begun_$1-} PLAN=\${plan_$1-} gathers=\${awk_$1:+yes}"
   eval "word=\${word_$1-} idle=\${idle_$1-}"
   [ -z "$gathers" ] || [ -n "$PLAN" ] || return
-  begin "$1" "$begun"
-  [ -z "$word" ] || stirred "$word" || { echo "$idle"; finish "$1"; return; }
-  said=$(
+  begin_section "$1" "$begun"
+  [ -z "$word" ] || any_carried "$word" || { echo "$idle"; end_section "$1"; return; }
+  carried_lines=$(
     exec 4>&1 >&3 3>&- 6>&-
-    eval "unset mark name word idle script said code told program run whole begun gathers awk_lib awk_$1 begun_$1 \
-      plan_$1 sized SIZES tables files each ofall file found n up up_frac cs rest due left frac began last closed \
-      nl${nl}set --
+    eval "unset mark name word idle script carried_lines code completed program run whole begun gathers awk_lib \
+      awk_$1 begun_$1 plan_$1 sized SIZES tables files each ofall file found n up up_frac cs rest due left \
+      frac began last closed nl${nl}set --
       $script"
   ) || { now; return; }
-  finish "$1"
-  [ -z "$said" ] || {
-    set -f; IFS=$nl; set -- $said; unset IFS; set +f
-    for line in "$@"; do keep "$line"; done
+  end_section "$1"
+  # shellcheck disable=SC2086 # split into words on purpose
+  [ -z "$carried_lines" ] || {
+    set -f; IFS=$nl; set -- $carried_lines; unset IFS; set +f
+    for line in "$@"; do add_to_carry "$line"; done
   }
 }
-calm() { # number, names: a sample in which there is nothing new to find, for those that the one before told of
+skip_sample() { # number, probes; prints an empty section for each probe that completed the previous sample
   SAMPLE=$1
   for name in $2; do
-    case $told in *" $name "*) ;; *) continue ;; esac
-    begin "$name"; finish "$name"
+    case $completed in *" $name "*) ;; *) continue ;; esac
+    begin_section "$name"; end_section "$name"
   done
 }
-sample() { # number, patterns, lines to skip, more lines, names that gather, names that only look, all names
+take_sample() { # number, the five arguments of run_gathers, all probes of the sample
   export SAMPLE="$1" CARRY
-  told=' '
-  gather "$2" "$3" "$4" "$5" "$6"
+  completed=' '
+  run_gathers "$2" "$3" "$4" "$5" "$6"
   now
-  for name in $7; do one "$name"; done
+  for name in $7; do run_script "$name"; done
   for name in $5; do unset "begun_$name" "plan_$name"; done
 }

@@ -1,3 +1,7 @@
+# Reduces a keepalived configuration to its virtual servers, and keeps the line numbers.
+#
+# An allowlist, because checkers may contain credentials. It prints one line per input line to preserve line numbers,
+# and `unresolved` for templates that only keepalived can expand.
 
   { sub(/(^|[ \t])[#!].*/, ""); sub(/^[ \t]*(@[^ \t]+[ \t]+)?/, ""); sub(/[ \t\r]+$/, "") }
   /^include/ { print ($2 ~ /[{$]/ ? "unresolved" : $1 " " $2); next }

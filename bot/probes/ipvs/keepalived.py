@@ -10,9 +10,7 @@ from bot.core.visit.scripts import read_script
 from bot.probes._keepalived_files import MAX_DEPTH, Statement, read_statements
 from bot.probes.ipvs.tables import RealServerRow, SocketAddress
 
-# An allowlist, because checkers may contain credentials. It prints one line per input line to preserve line numbers,
-# and `unresolved` for templates that only keepalived can expand.
-FILTER = read_script(__name__, "filter_keepalived.awk").removesuffix("\n")
+FILTER = read_script(__name__, "filter_keepalived.awk")
 
 _CHECKER = re.compile(r"[A-Z]+_(CHECK|GET)|track_file")
 _IPV4_RANGE = re.compile(r"((?:\d{1,3}\.){3})(\d{1,3})-(?:\1)?(\d{1,3})")

@@ -1,6 +1,9 @@
+# Functions that print the virtual servers in keepalived's configuration.
+#
+# Only keepalived's parent process is read, and only if it has virtual servers: many run VRRP alone.
 
 read_virtual_servers() { # pid
-  read -r self comm state parent rest <"/proc/$1/stat" && ! grep -sqx keepalived "/proc/$parent/comm" || return 1
+  read -r _ _ _ parent _ <"/proc/$1/stat" && ! grep -sqx keepalived "/proc/$parent/comm" || return 1
   configuration=$(emit_configuration "$1")
   printf '%s\n' "$configuration" | grep '^virtual_server' >/dev/null
 }

@@ -1,4 +1,6 @@
+# Prints the owner, timeouts, sysctls and local addresses of each IPVS table, in the first sample.
 
+# shellcheck disable=SC2016 # this is code for another program
 inside='
 said=$(ipvsadm -Ln --timeout 2>&1) || said=${said:-no timeouts}
 echo "timeout $table" $said
@@ -10,15 +12,18 @@ for family in 4 6; do ip -$family -o route show table local; done 2>/dev/null | 
   \$1 == \"local\" { print \"local\", pid, \$2 }"
 '
 if [ "$SAMPLE" = 1 ]; then
+  # shellcheck disable=SC2086 # split into words on purpose
   set -- $NETNS
   own=
   while [ $# -ge 3 ]; do
     [ "$1" != "$NETNS_SELF" ] || own=$2; shift 3
   done
   devices=
+  # shellcheck disable=SC2154 # set by other parts of the program: tables
   for pid in $tables; do devices="$devices /proc/$pid/net/dev"; done
+  # shellcheck disable=SC2086 # split into words on purpose
   grep -sHoE '^ *(kube-ipvs0|kube-dummy-if|kube-bridge):' $devices /dev/null |
-    while IFS=/ read -r empty proc pid device; do
+    while IFS=/ read -r _ _ pid device; do
       case $device in *kube-ipvs0:) echo "owner $pid kube-proxy" ;; *) echo "owner $pid kube-router" ;; esac
     done
   printf '%s\n' /proc/[0-9]*/comm | xargs grep -sxHE 'keepalived|ldirectord|kube-router|kube-proxy' | head -n 40 |
@@ -43,6 +48,7 @@ if [ "$SAMPLE" = 1 ]; then
       done
     done
   if [ -e /run/docker/netns/ingress_sbox ]; then
+    # shellcheck disable=SC2154 # set by other parts of the program: rows
     printf '%s\n' "$rows" | awk -F/ '/:FWM /  && !($3 in told) { told[$3]; print "owner", $3, "docker swarm" }'
   fi
   for table in $tables; do

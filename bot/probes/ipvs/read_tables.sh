@@ -1,4 +1,9 @@
+# Prints the IPVS table of every namespace, and puts the pids of those that have services into $tables.
+#
+# Prints table rows only. The title line contains the size of the connection table, and is kept if a service follows it.
 
+# shellcheck disable=SC2154 # set by other parts of the program: files
+# shellcheck disable=SC2086 # split into words on purpose
 rows=$(grep -sHE '^(TCP|UDP|SCTP|FWM) |^  -> [0-9A-F[]|size=' $files /dev/null | awk '
   { split($0, part, "/"); pid = part[3] }
   /:IP Virtual Server version/ { head[pid] = $0; next }

@@ -16,8 +16,6 @@ MAX_TESTED_SERVERS = 8
 """Maximum number of suspicious real servers that get a test connection in one reading. For each service one more server
 is tested."""
 
-# Prints table rows only. The title line contains the size of the connection table, and is kept if a service follows it.
-_TABLES = read_script(__name__, "read_tables.sh")
 
 MAX_CONNECTIONS = 20_000
 """Connections of a table that are read. For every 4 kB the kernel walks the table from its beginning, so that the time
@@ -25,20 +23,11 @@ grows by the square of their number. They stand in the order of their hash, so t
 MAX_SECONDS = 3
 """Seconds for which the connections of one table are read."""
 
-# Prints one line for each service, real server and state, with the number of connections; for UDP also how long the one
-# lasts that was used last. A table of which only a part was read has a line `cut`.
-_COUNT_CONNECTIONS = read_script(__name__, "count_connections.sh")
 
-# Only keepalived's parent process is read, and only if it has virtual servers: many run VRRP alone.
 _READ_KEEPALIVED = read_script(__name__, "read_keepalived.sh")
 
 _READ_SETTINGS = read_script(__name__, "read_settings.sh")
 
-# A real server is suspicious if its port differs from that of half of its service, if its address appears with several
-# ports, or if most of its connections fail. Only TCP servers with weight and NAT forwarding are tested: a server behind
-# direct routing may listen on the virtual address alone. One more server of the service is tested as well, to
-# distinguish a dead server from a dead network.
-_TEST_SERVERS = read_script(__name__, "test_servers.sh")
 
 GATHER = Gather(
     ("/proc/net/ip_vs",),
@@ -56,12 +45,12 @@ def write_script(connections: int = MAX_CONNECTIONS) -> str:
         + READ_INSIDE
         + SHOW_NETNS
         + list_namespace_files("ip_vs")
-        + _TABLES
-        + _COUNT_CONNECTIONS.replace("MOST", str(connections)).replace("SECONDS", str(MAX_SECONDS))
+        + read_script(__name__, "read_tables.sh")
+        + read_script(__name__, "count_connections.sh", MAX_CONNECTIONS=connections, MAX_SECONDS=MAX_SECONDS)
         + define_readers(keepalived.FILTER, 2_000_000)
         + _READ_KEEPALIVED
         + _READ_SETTINGS
-        + _TEST_SERVERS.replace("MOST", str(MAX_TESTED_SERVERS))
+        + read_script(__name__, "test_servers.sh", MAX_TESTED_SERVERS=MAX_TESTED_SERVERS)
     )
 
 

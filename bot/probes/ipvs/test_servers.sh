@@ -1,5 +1,12 @@
+# Connects to the real servers that look broken, and to a healthy one for comparison.
+#
+# A real server is suspicious if its port differs from that of half of its service, if its address appears with several
+# ports, or if most of its connections fail. Only TCP servers with weight and NAT forwarding are tested: a server behind
+# direct routing may listen on the virtual address alone. One more server of the service is tested as well, to
+# distinguish a dead server from a dead network.
 
-plan=$({ printf '%s\n' "$counted"; printf '%s\n' "$rows"; } | awk -v most=MOST '
+# shellcheck disable=SC2154 # set by other parts of the program: counted, rows
+plan=$({ printf '%s\n' "$counted"; printf '%s\n' "$rows"; } | awk -v most="$MAX_TESTED_SERVERS" '
   function digit(c) { return index("0123456789ABCDEF", c) - 1 }
   function decimal(hex,   i, n) {
     n = 0; for (i = 1; i <= length(hex); i++) n = n * 16 + digit(substr(hex, i, 1))
@@ -49,6 +56,7 @@ dial() { # pid service server address port
   enter="nsenter -t $1 -n"
   case " $NETNS " in *"$NETNS_SELF $1 "*) enter= ;; esac
   if command -v bash >/dev/null; then
+    # shellcheck disable=SC2016 # this is code for another program
     said=$($enter timeout 2 bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$4" "$5" 2>&1)
   else
     said=$($enter timeout 2 nc -z -v -w 2 "$4" "$5" 2>&1 </dev/null)
@@ -62,6 +70,7 @@ dial() { # pid service server address port
   esac
   echo "connect $1 $2 $3 $said"
 }
+# shellcheck disable=SC2086 # split into words on purpose
 set -- $plan
 while [ $# -ge 5 ]; do dial "$1" "$2" "$3" "$4" "$5" & shift 5; done
 wait

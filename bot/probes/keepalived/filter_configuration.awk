@@ -1,3 +1,7 @@
+# Removes comments, secrets, scripts and virtual servers from a keepalived configuration.
+#
+# Removes comments, passwords and all lines that may contain secrets before the text leaves the host. Also removes
+# virtual servers, which have nothing to do with VRRP.
 
   { sub(/^[ \t]+/, "") }
   /^[#!]/ || !NF { next }

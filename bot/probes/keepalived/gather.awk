@@ -1,3 +1,4 @@
+# Finds the keepalived processes.
 
 function keepalived(   k, n, pids) {
   n = SAMPLE == 1 ? processes() : 0

@@ -1,3 +1,5 @@
+# Prints the scheduling state, sockets, addresses and configuration of the keepalived processes.
+# shellcheck disable=SC2086 # split into words on purpose
 
 nl='
 '
@@ -10,7 +12,7 @@ for pid in $pids; do
 done
 set -- /proc/stat /proc/pressure/cpu
 for pid in $pids; do
-  while IFS=: read -r id controllers path; do
+  while IFS=: read -r _ controllers path; do
     case ,$controllers, in
     ,,) group=/sys/fs/cgroup$path; [ -d "$group" ] || group=/sys/fs/cgroup/unified$path ;;
     *,cpu,* | *,freezer,*) group=/sys/fs/cgroup/$controllers$path ;;
@@ -22,7 +24,7 @@ for pid in $pids; do
   done <"/proc/$pid/cgroup"
 done
 echo "-- process"
-[ -z "$pids" ] || grep -sHE "$stat"'|^[0-9]+ |^(non)?voluntary_ctxt|^[0-9]*:' $files
+[ -z "$pids" ] || grep -sHE "$STAT_LINES"'|^[0-9]+ |^(non)?voluntary_ctxt|^[0-9]*:' $files
 echo "-- net"
 [ -z "$pids" ] || grep -sHE '^IpExt:|:0070 |^[0-9]+[[:space:]]|^[[:space:]]+[0-9A-F]{8} ' $nets
 echo "-- host"
@@ -53,7 +55,6 @@ while [ $# -ge 2 ]; do
   shift 2
 done
 [ "$SAMPLE" = 1 ] || exit 0
-@FILTER@
 for pid in $pids; do emit_configuration "$pid"; done
-[ -n "$pids" ] || emit 0 0 @DEFAULT_PATH@ 0
+[ -n "$pids" ] || emit 0 0 "$DEFAULT_CONFIG" 0
 :

@@ -10,9 +10,7 @@ from bot.probes._container_files import READ_INSIDE
 from bot.probes._keepalived_files import DEFAULT_PATH, define_readers
 from bot.probes._text import STAT_LINES
 
-# Removes comments, passwords and all lines that may contain secrets before the text leaves the host. Also removes
-# virtual servers, which have nothing to do with VRRP.
-_FILTER = read_script(__name__, "filter_configuration.awk").removesuffix("\n")
+_FILTER = read_script(__name__, "filter_configuration.awk")
 
 GATHER = Gather(
     ("/etc/keepalived/keepalived.conf",),
@@ -20,6 +18,8 @@ GATHER = Gather(
     awk=read_script(__name__, "gather.awk"),
 )
 
-SCRIPT = f"{READ_INSIDE}stat='{STAT_LINES}'" + read_script(__name__, "read_processes.sh").replace(
-    "@FILTER@", define_readers(_FILTER, 200_000)
-).replace("@DEFAULT_PATH@", DEFAULT_PATH)
+SCRIPT = (
+    READ_INSIDE
+    + define_readers(_FILTER, 200_000)
+    + read_script(__name__, "read_processes.sh", STAT_LINES=STAT_LINES, DEFAULT_CONFIG=DEFAULT_PATH)
+)

@@ -110,7 +110,7 @@ GATHER = Gather(
     awk=read_script(__name__, "gather.awk"),
 )
 
-SCRIPT = read_script(__name__, "read_log.sh").replace("@KEEP@", _KEEP)
+SCRIPT = read_script(__name__, "read_log.sh", EVENT_PATTERN=_KEEP)
 
 _NOW = re.compile(r"now (\d{1,11}) ([+-])(\d\d)(\d\d)")
 

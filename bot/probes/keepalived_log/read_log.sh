@@ -1,3 +1,4 @@
+# Prints keepalived's recent log from its console, the journal or syslog.
 
 pids=$PLAN seen=
 date '+now %s %z'
@@ -17,12 +18,12 @@ told() {
     NR < 3 { print "from " substr($0, 1, 48) }
     own == "ident" && !/[Kk]eepalived/ { next }
     /gratuitous ARP/ { next }
-    /@KEEP@/ { print substr($0, 1, 300) }' | tail -n 2000
+    /'"$EVENT_PATTERN"'/ { print substr($0, 1, 300) }' | tail -n 2000
 }
 console=
 for pid in $pids; do
   shown=
-  for fd in /proc/$pid/fd/*; do
+  for fd in "/proc/$pid"/fd/*; do
     [ -f "$fd" ] && [ -s "$fd" ] || continue
     [ -z "$shown" ] || ! [ "$fd" -ef "$shown" ] || continue
     lines=$(tail -c 400000 "$fd" | told console)

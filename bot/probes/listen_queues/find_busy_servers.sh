@@ -1,3 +1,4 @@
+# Finds the servers whose configuration is worth reading.
 
 busy_servers() { # rows of ss; prints the pids that own the listeners with waiting or dropped connections
   printf '%s\n' "$CARRY" "$1" | awk '
@@ -6,5 +7,6 @@ busy_servers() { # rows of ss; prints the pids that own the listeners with waiti
     match($0, / ino:[0-9]+/) { pid = owner[substr($0, RSTART + 5, RLENGTH - 5)] }
     match($0, /,d[0-9]+\)/) { load += substr($0, RSTART + 2, RLENGTH - 3) }
     pid && load { busy[pid] += load; pid = load = 0 }
-    END { for (pid in busy) printf "%.0f %s\n", busy[pid], pid }' | sort -rn | awk 'NR <= MOST { print $2 }'
+    END { for (pid in busy) printf "%.0f %s\n", busy[pid], pid }' | sort -rn |
+    awk -v most="$MAX_SERVERS" 'NR <= most { print $2 }'
 }

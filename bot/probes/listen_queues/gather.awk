@@ -1,3 +1,4 @@
+# Selects the namespaces whose listeners are worth reading.
 
 function listen_queues(   i, k, id, word, before, again, four, six, made, open, reset, most, drops, never, path, n) {
   for (k = 1; k <= LINES; k++) {
@@ -19,15 +20,16 @@ function listen_queues(   i, k, id, word, before, again, four, six, made, open, 
     ask("used " id " " PID[i] ":" four + six)
     if (i == OWN) { ask((never ? "peep " : "enter ") id " " PID[i]); continue }
     # a queue that overflows in bursts may be empty just now, and its owner is looked up after this look alone
-    if (!never && ++n <= BURSTS) { ask("enter " id " " PID[i]); continue }
+    if (!never && ++n <= LISTEN_QUEUES_MAX_WITH_DROPS) { ask("enter " id " " PID[i]); continue }
     # who waits was made here, and is established or was reset: with fewer there is no queue worth a look
     path = net(i, "snmp"); made = counter(path, "Tcp", "PassiveOpens")
-    open = counter(path, "Tcp", "CurrEstab"); reset = counter(path, "Tcp", "EstabResets"); most = MATTERS + 1
+    open = counter(path, "Tcp", "CurrEstab"); reset = counter(path, "Tcp", "EstabResets")
+    most = LISTEN_QUEUES_MAX_IGNORED + 1
     if (open != "" && reset != "") most = open + reset
     if (made != "" && made < most) most = made
-    if (most <= MATTERS && never) continue
+    if (most <= LISTEN_QUEUES_MAX_IGNORED && never) continue
     # with as many as that at one listener its queue may be as good as full, and where it once was, with one
-    k = never ? MATTERS + 1 : 1
+    k = never ? LISTEN_QUEUES_MAX_IGNORED + 1 : 1
     ask("wait" (four + reset > k ? "4" : "") (six + reset > k ? "6" : "") ":" k " " id " " PID[i])
   }
 }

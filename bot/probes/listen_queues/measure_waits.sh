@@ -1,12 +1,15 @@
+# Measures how long connections have been waiting in an accept queue.
 
 waits() { # namespace, pid: for each port with a queue at the first look, who of that queue still waits, and since when
+  # shellcheck disable=SC2154 # set by other parts of the program: nl
   case $nl$CARRY in *"${nl}queue $1 "*) ;; *) return 0 ;; esac
   open=$(awk '$1 == "Tcp:" { line = $10 } END { print line }' "/proc/$2/net/snmp" 2>/dev/null)
-  [ "${open:-0}" -le MOST ] || return 0
+  [ "${open:-0}" -le "$MAX_OPEN_CONNECTIONS" ] || return 0
   read -r now rest </proc/uptime
   printf '%s\n' "$CARRY" | while read -r word id port first since; do
     [ "$word $id" = "queue $1" ] || continue
     # what nobody accepted has no inode yet, and has sent nothing since it was made
+    # shellcheck disable=SC2154 # set by other parts of the program: enter
     $enter ss -tnei state established state close-wait "( sport = :$port )" 2>/dev/null </dev/null |
       awk -v port="$port" -v first="$first" -v since="$since" -v now="$now" '
         function ago(what) { return match($0, " " what ":[0-9]+") ? substr($0, RSTART + length(what) + 2) + 0 : 0 }

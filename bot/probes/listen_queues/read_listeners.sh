@@ -1,4 +1,7 @@
+# Prints the listeners of the selected namespaces, and passes what it found to later probes.
 
+nl='
+'
 # `state listening`, not `-l`: the latter makes the kernel walk the table of connections, too
 look() { # how, namespace, pid
   how=$1; shift
@@ -13,9 +16,10 @@ look() { # how, namespace, pid
     return 0
   }
   printf 'in %s %s\n%s\n' "$1" "$up" "$rows"
-  [ "$SAMPLE" != LAST ] || waits "$1" "$2"
+  [ "$SAMPLE" != "$LAST_SAMPLE" ] || waits "$1" "$2"
 }
 tables=
+# shellcheck disable=SC2086 # split into words on purpose
 set -- $PLAN
 while [ $# -ge 3 ]; do
   case $1 in wait4*) tables="$tables /proc/$3/net/tcp ${1#*:}" ;; esac
@@ -23,8 +27,10 @@ while [ $# -ge 3 ]; do
   shift 3
 done
 crowd=
+# shellcheck disable=SC2086 # split into words on purpose
 [ -z "$tables" ] || heads $tables
 all=$(
+  # shellcheck disable=SC2086 # split into words on purpose
   set -- $PLAN
   while [ $# -ge 3 ]; do
     case $1 in
@@ -35,9 +41,10 @@ all=$(
   done
 ) || exit
 printf '%s\n' "$all"
-[ "$SAMPLE" != LAST ] || for pid in $(busy_servers "$all"); do (print_server_config "$pid"); done
+[ "$SAMPLE" != "$LAST_SAMPLE" ] || for pid in $(busy_servers "$all"); do (print_server_config "$pid"); done
 [ "$SAMPLE" = 1 ] || exit 0
-{ printf '%s\n' "$PLAN"; printf '%s\n' "$all"; } | awk '
+{ printf '%s\n' "$PLAN"; printf '%s\n' "$all"; } |
+  awk -v ignored="$MAX_IGNORED_CONNECTIONS" -v max_ports="$MAX_TIMED_PORTS" '
   $1 == "enter" || $1 == "peep" || $1 ~ /^wait/ { next }
   $1 == "used" { split($3, part, ":"); pid[$2] = part[1]; used[$2] = part[2]; next }
   $1 == "in" { id = $2; up = $3; next }
@@ -45,9 +52,11 @@ printf '%s\n' "$all"
   /^[0-9]|^LISTEN/ {
     known[id]++; at = $1 == "LISTEN" ? 2 : 1
     local = $(at + 2); port = local; sub(/.*:/, "", port)
-    if ($at > MATTERS) { queue[id " " port] += $at; looked[id " " port] = up }
+    if ($at > ignored) { queue[id " " port] += $at; looked[id " " port] = up }
     # for `certificates`
-    if (id == ENVIRON["NETNS_SELF"] && port ~ /TLS/ && !(port in tls)) { tls[port] = 1; print "tls", port, local }
+    if (id == ENVIRON["NETNS_SELF"] && port ~ /'"$TLS_PORTS"'/ && !(port in tls)) {
+      tls[port] = 1; print "tls", port, local
+    }
   }
   match($0, / ino:[0-9]+/) {
     inode = substr($0, RSTART + 5, RLENGTH - 5); print "listens", id, inode
@@ -56,6 +65,6 @@ printf '%s\n' "$all"
   }
   END {
     print "looked"; for (id in used) if (used[id] > known[id]) print "connected", id, pid[id]
-    for (port in queue) if (ports++ < PORTS) print "queue", port, queue[port], looked[port]
+    for (port in queue) if (ports++ < max_ports) print "queue", port, queue[port], looked[port]
   }' >&4
 :

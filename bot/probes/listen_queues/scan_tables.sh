@@ -1,9 +1,10 @@
+# Functions that find non-empty accept queues in /proc/PID/net/tcp without entering the namespace.
 
 waits() { # table, how many; whether as many wait at one of the listeners
   # They stand before the connections, and read takes one row at a time from the kernel, which would walk the machine's
   # whole table for more. Half-open ones stand among them on kernels before 4.4.
   rows=0
-  while read -r slot local peer state queues rest; do
+  while read -r _ _ _ state queues rest; do
     case $state in
       0A) [ $(( 0x${queues#*:} )) -lt "$2" ] || return 0 ;;
       03) [ $rows -lt 300 ] || return 0 ;;
@@ -14,11 +15,14 @@ waits() { # table, how many; whether as many wait at one of the listeners
   done <"$1"
   return 1
 }
+# shellcheck disable=SC2154 # set by other parts of the program: nl
 heads() { # table, how many, ...: puts into $crowd the tables with a listener at which as many wait
   crowd=' ' table= paths=
   for word in "$@"; do case $word in /*) paths="$paths $word" ;; esac; done
   set -f; IFS=$nl
-  for line in $(unset IFS; head -c HEAD $paths /dev/null 2>/dev/null) '==>  <=='; do
+  # shellcheck disable=SC2086 # split into words on purpose
+  for line in $(unset IFS; head -c "$HEAD_BYTES" $paths /dev/null 2>/dev/null) '==>  <=='; do
+    # shellcheck disable=SC2086 # split into words on purpose
     case $line in
       "==> "*)
         while [ -n "$table" ] && [ $# -gt 2 ] && [ "$1" != "$table" ]; do shift 2; done # tables that are gone
@@ -31,12 +35,12 @@ heads() { # table, how many, ...: puts into $crowd the tables with a listener at
 }
 row() { # its words; without a sixth it was cut
   case $4${6:+.} in
-    0A.) n=$(( 0x${5#*:} )); [ $n -le $most ] || most=$n ;;
+    0A.) n=$(( 0x${5#*:} )); [ $n -le "$most" ] || most=$n ;;
     03. | st. | '' | *[!.]) ;;
     *) over=yes ;;
   esac
 }
 reached() { # how many; a table that was cut within its listeners, or among half-open ones, is read on
   [ "$most" -lt "$1" ] || return 0
-  [ -z "$over" ] && [ $size -ge HEAD ] && waits "$table" "$1"
+  [ -z "$over" ] && [ "$size" -ge "$HEAD_BYTES" ] && waits "$table" "$1"
 }

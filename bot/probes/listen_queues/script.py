@@ -35,34 +35,35 @@ GATHER = Gather(
     first=("net/sockstat", "net/sockstat6", "net/snmp"),
     skips="^MPTcpExt:",
     between=("waiting", "drops"),
-    awk=read_script(__name__, "gather.awk")
-    .replace("MATTERS", str(MAX_IGNORED_CONNECTIONS))
-    .replace("BURSTS", str(MAX_WITH_DROPS)),
+    awk=read_script(
+        __name__,
+        "gather.awk",
+        LISTEN_QUEUES_MAX_IGNORED=MAX_IGNORED_CONNECTIONS,
+        LISTEN_QUEUES_MAX_WITH_DROPS=MAX_WITH_DROPS,
+    ),
 )
 
-TABLES = read_script(__name__, "scan_tables.sh").replace("HEAD", str(HEAD))
+TABLES = read_script(__name__, "scan_tables.sh", HEAD_BYTES=HEAD)
 """Shell functions. `heads TABLE N…` sets $crowd to the tables in which at least N connections wait at one listener."""
 
-WAITS = read_script(__name__, "measure_waits.sh").replace("MOST", str(MAX_OPEN_CONNECTIONS))
+WAITS = read_script(__name__, "measure_waits.sh", MAX_OPEN_CONNECTIONS=MAX_OPEN_CONNECTIONS)
 """A shell function: `waits` prints `waits PORT FIRST SECONDS ALL LEFT LONGEST`. Of the FIRST clients that waited
 SECONDS ago LEFT still wait. ALL wait now, and the first of them for LONGEST milliseconds."""
 
-_SERVERS = read_script(__name__, "find_busy_servers.sh").replace("MOST", str(MAX_SERVERS))
 
 SCRIPT = (
     require_tools("ss", "awk", "head")
-    + r"""
-nl='
-'
-"""
     + TABLES
     + WAITS
     + BARRED
     + PRINT_SERVER_CONFIG
-    + _SERVERS
-    + read_script(__name__, "read_listeners.sh")
-    .replace("TLS", TLS_PORTS)
-    .replace("LAST", str(SAMPLES))
-    .replace("MATTERS", str(MAX_IGNORED_CONNECTIONS))
-    .replace("PORTS", str(MAX_TIMED_PORTS))
+    + read_script(__name__, "find_busy_servers.sh", MAX_SERVERS=MAX_SERVERS)
+    + read_script(
+        __name__,
+        "read_listeners.sh",
+        TLS_PORTS=TLS_PORTS,
+        LAST_SAMPLE=SAMPLES,
+        MAX_IGNORED_CONNECTIONS=MAX_IGNORED_CONNECTIONS,
+        MAX_TIMED_PORTS=MAX_TIMED_PORTS,
+    )
 )

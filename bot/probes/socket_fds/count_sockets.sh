@@ -1,3 +1,5 @@
+# Counts the sockets of each process by state, and finds the owners of the listeners.
+# shellcheck disable=SC2086 # split into words on purpose
 
 nl='
 '
@@ -49,7 +51,7 @@ split_by() { # namespaces; puts those of $tcp that are among them into $near, th
   done
 }
 fat() { # namespaces of the processes that hold many sockets
-  links=$(printf '%s\n' "$sockets" | awk -v large=$large '
+  links=$(printf '%s\n' "$sockets" | awk -v large="$LARGE" '
     NF == 3 { n[$1]++ } END { for (pid in n) if (n[pid] > large) print "/proc/" pid "/ns/net" }')
   [ -z "$links" ] || ls -ln $links 2>/dev/null | awk '
     match($NF, /[0-9]+/) { id = substr($NF, RSTART, RLENGTH); if (!(id in told)) { told[id] = 1; print id } }'
@@ -103,7 +105,7 @@ result='
   }'
 # The same as `walk` and `sum_up` where no state needs to be read: in one go, without a list of all sockets.
 count() { # directories
-  with_find "$@" 2>/dev/null | awk -v shown=$shown "$result"'
+  with_find "$@" 2>/dev/null | awk -v shown="$MAX_SHOWN" "$result"'
     BEGIN { listening() }
     $1 != at { at = $1; split(at, part, "/"); pid = part[3] }
     $4 ~ /^socket:\[[0-9]+\]$/ {
@@ -124,7 +126,7 @@ count() { # directories
 # Sockets by holder and state. Rows that name a table are unforgeable; the path in a row of `unix` may pretend to be
 # anything, so what TCP says of an inode stands.
 sum_up() { # whether everything was listed; in a pipe
-  exec awk -v shown=$shown -v large=$large -v whole="$1" "$result"'
+  exec awk -v shown="$MAX_SHOWN" -v large="$LARGE" -v whole="$1" "$result"'
     BEGIN {
       split("established syn_sent syn_recv fin_wait_1 fin_wait_2 time_wait close", hex)
       split("close_wait last_ack listen closing", more)
@@ -178,6 +180,8 @@ closely() { # with the states of those sockets that may leak; puts the result in
   how=with_find
   sockets=$(walk $how $now)
   [ -n "$sockets" ] || { how=with_ls; sockets=$(walk $how $now); }
+  # shellcheck disable=SC2046 # split into words on purpose
+  # shellcheck disable=SC2005 # joins the lines into one
   [ -z "$fat" ] || fat=$(echo $(fat))
   split_by "$fat" # sets $among, too
   rows=
@@ -193,6 +197,7 @@ closely() { # with the states of those sockets that may leak; puts the result in
   again=
   # a listener without an owner, or sockets that are in no table: whose they are takes a look at everybody
   case $found in *"lost 0$nl"*) everybody=$adrift ;; *) everybody=yes ;; esac
+  # shellcheck disable=SC2046 # split into words on purpose
   [ -z "$everybody" ] || [ "$unwalked" = 0 ] || { sockets=$sockets$nl$(walk $how $(others)); unwalked=0 again=yes; }
   # What is in no list of its own namespace is detached, or belongs to another one. The kernel counts how many TCP
   # sockets are in no list at all: only when it has fewer are the lists of all others read.
@@ -245,7 +250,7 @@ suspects() {
 }
 case $found in *"${nl}apart "*|*" close_wait="[1-9][0-9][0-9]*)
   read -r up rest </proc/uptime
-  suspects | awk -v large=$large '
+  suspects | awk -v large="$LARGE" '
     function tell(   n, held) {
       for (n = split(holders[inode], held); n; n -= 2) print "close_wait", held[n - 1], age + 0, held[n] ":" inode
       inode = ""; age = 0
@@ -268,7 +273,7 @@ case $found in *"${nl}apart "*|*" close_wait="[1-9][0-9][0-9]*)
     END {
       tell()
       if (!failed) for (pid in late) print "close_wait", pid, 0 # it may have closed all of them by now
-    }' | sort -k 1,1 -k 2,2n -k 3,3nr | awk -v large=$large -v up="$up" '
+    }' | sort -k 1,1 -k 2,2n -k 3,3nr | awk -v large="$LARGE" -v up="$up" '
     { key = $1 " " $2; if (!(key in age)) { age[key] = $3; keys++ } if (NF > 3) socket[key, ++n[key]] = $4 }
     END {
       print "left-open since", up
@@ -290,7 +295,7 @@ while [ $# -gt 0 ]; do
   shift
 done
 [ -n "$files" ] || exit 0
-grep -sHE "$stat"'|^(Max open files|0:|[0-9]+:[^:]*(name=systemd|memory|pids|cpu))' $files
+grep -sHE "$STAT_LINES"'|^(Max open files|0:|[0-9]+:[^:]*(name=systemd|memory|pids|cpu))' $files
 echo
 ls -ldn $links 2>/dev/null
 :

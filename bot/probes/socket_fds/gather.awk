@@ -1,3 +1,6 @@
+# Selects the descriptor tables and namespaces to read.
+#
+# Kernels before 6.2 do not report the sizes, so every table is read. `spare` is the number of TCP sockets in no list.
 
 function socket_fds(   i, k, n, pid, size, told, path, now, fat, left, word, inuse, alloc, closed, some) {
   processes()
@@ -10,10 +13,10 @@ function socket_fds(   i, k, n, pid, size, told, path, now, fat, left, word, inu
   for (k = 1; k <= ROWS[path]; k++) {
     i = index(ROW[path, k], " "); pid = substr(ROW[path, k], i + 7) + 0; size[pid] = substr(ROW[path, k], 1, i - 1) + 0
     if (size[pid] > 0) told = 1
-    if (size[pid] > LARGE) fat = 1
+    if (size[pid] > SOCKET_FDS_LARGE) fat = 1
   }
   for (pid in size) {
-    if (told && size[pid] <= LARGE) {
+    if (told && size[pid] <= SOCKET_FDS_LARGE) {
       if (!size[pid]) continue
       split(substr(AFTER[pid], 1, 40), word)
       if (word[4] != pid) { left++; continue }

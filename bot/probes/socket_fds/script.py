@@ -16,16 +16,12 @@ this: they may show a leak."""
 SHOWN = 128
 """Approximate number of processes in the result: those with the most sockets, and every owner of a listener."""
 
-# Kernels before 6.2 do not report the sizes, so every table is read. `spare` is the number of TCP sockets in no list.
 GATHER = Gather(
     ("net/sockstat", "net/sockstat6", "net/snmp", "pid/stat"),
     more=SIZES,
-    awk=read_script(__name__, "gather.awk").replace("LARGE", str(LARGE)),
+    awk=read_script(__name__, "gather.awk", SOCKET_FDS_LARGE=LARGE),
 )
 
-SCRIPT = (
-    require_tools("awk", "grep", "find", "ls")
-    + f"stat='{STAT_LINES}'\n"
-    + f"large={LARGE} shown={SHOWN}\n"
-    + read_script(__name__, "count_sockets.sh")
+SCRIPT = require_tools("awk", "grep", "find", "ls") + read_script(
+    __name__, "count_sockets.sh", STAT_LINES=STAT_LINES, LARGE=LARGE, MAX_SHOWN=SHOWN
 )

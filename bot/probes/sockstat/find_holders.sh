@@ -1,6 +1,8 @@
+# Prints the processes that hold the most TCP memory.
 
 command -v ss >/dev/null || exit 0
 held=$(
+  # shellcheck disable=SC2086 # split into words on purpose
   set -- $PLAN
   while [ $# -ge 2 ]; do
     enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
@@ -36,8 +38,10 @@ held=$(
     }') || exit 0
 printf '\n%s\n' "$held"
 files=
+# shellcheck disable=SC2086 # split into words on purpose
 set -- $held
 while [ "${1-}" = barred ]; do shift 2; done
 while [ $# -ge 8 ]; do files="$files /proc/$3/stat /proc/$3/cgroup"; shift 8; done
+# shellcheck disable=SC2086 # split into words on purpose
 grep -sH '' $files /dev/null
 :

@@ -1,3 +1,7 @@
+# Prints socket counts and memory, and selects namespaces if TCP memory is near its pressure threshold.
+#
+# The page size is computed from a process's size in kilobytes and in pages. Rows of `protocols` without sockets are
+# skipped.
 
 function sockstat(   i, k, path, used, listed, pressure, memory, word, tcp) {
   spaces()
@@ -18,10 +22,12 @@ function sockstat(   i, k, path, used, listed, pressure, memory, word, tcp) {
     }
     if (used == "" || listed == "") continue
     say(net(i, "protocols") ":sockets: listed " listed)
-    if (SAMPLE == 1 && used - listed > LEAST && used - listed > 0.3 * used) carry("adrift " ID[i] " " PID[i])
+    if (SAMPLE == 1 && used - listed > SOCKSTAT_MIN_UNLISTED && used - listed > 0.3 * used)
+      carry("adrift " ID[i] " " PID[i])
   }
   if (SAMPLE == 1) { sockstat_machine(); return }
-  if (pressure != "" && memory * 100 > pressure * NEAR) for (i = 1; i <= SPACES; i++) if (tcp[i]) ask(ID[i] " " PID[i])
+  if (pressure != "" && memory * 100 > pressure * SOCKSTAT_NEAR_PERCENT)
+    for (i = 1; i <= SPACES; i++) if (tcp[i]) ask(ID[i] " " PID[i])
 }
 function sockstat_machine(   k, n, at, file, path, word, size) {
   path = "/proc/meminfo"

@@ -17,8 +17,6 @@ probes to examine that namespace."""
 
 _AT = "/proc/sys/net/ipv4/"
 
-# The page size is computed from a process's size in kilobytes and in pages. Rows of `protocols` without sockets are
-# skipped.
 GATHER = Gather(
     ("net/sockstat", "net/sockstat6", "net/protocols"),
     first=(
@@ -26,7 +24,7 @@ GATHER = Gather(
         "/proc/sys/kernel/osrelease", "/proc/self/statm", "/proc/self/status",
     ),
     skips="^([^M]|M[^e])[A-Za-z_()0-9]*: +[0-9]+( kB)?$|^[A-Za-z0-9_-]+ +[0-9]+ {3,}0 |^(UDPLITE|RAW|FRAG)6?: ",
-    awk=read_script(__name__, "gather.awk").replace("NEAR", str(NEAR)).replace("LEAST", str(ADRIFT)),
+    awk=read_script(__name__, "gather.awk", SOCKSTAT_NEAR_PERCENT=NEAR, SOCKSTAT_MIN_UNLISTED=ADRIFT),
 )  # fmt: skip
 
 SCRIPT = require_tools("awk", "grep") + BARRED + read_script(__name__, "find_holders.sh")

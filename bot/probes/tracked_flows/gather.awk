@@ -1,7 +1,8 @@
+# Reads the conntrack table if it is small or UDP requests are going unanswered.
 
 function tracked_flows(   i, path, at, size, hint, short, long, line, rows, n, mute, idle, who, before,
     answers, more, word) {
-  at = "AT"; size = ROW[at "count", 1] + 0; short = ROW[at "udp_timeout", 1] + 0
+  at = TRACKED_FLOWS_SYSCTLS; size = ROW[at "count", 1] + 0; short = ROW[at "udp_timeout", 1] + 0
   long = ROW[at "udp_timeout_stream", 1] + 0
   if (!size) { say("size 0"); return }
   for (i = 1; i <= LINES; i++) if (split(CARRIED[i], word) && word[1] == "datagrams") {
@@ -17,14 +18,14 @@ function tracked_flows(   i, path, at, size, hint, short, long, line, rows, n, m
   }
   if (SAMPLE == 1) return
   say("size " size)
-  if (size > SMALL && !hint) return
+  if (size > TRACKED_FLOWS_SMALL_TABLE && !hint) return
   path = "/proc/net/nf_conntrack"; hint = hint > 0
-  while (rows < MOST && (more = (getline line <path)) > 0) {
+  while (rows < TRACKED_FLOWS_MAX_ROWS && (more = (getline line <path)) > 0) {
     rows++; tracked_flows_row(line, short, long, hint, n, mute, idle, who)
   }
   close(path)
   if (more < 0) { ask("list " short " " long " " hint); return }
-  if (rows == MOST) say("cut")
+  if (rows == TRACKED_FLOWS_MAX_ROWS) say("cut")
   tracked_flows_tell(hint, n, mute, idle, who)
 }
 function tracked_flows_unheard(id, sent, heard, before, answers) { # somebody sent during the visit, and nobody answered

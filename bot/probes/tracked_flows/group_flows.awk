@@ -1,3 +1,7 @@
+# Groups recent UDP conntrack entries by destination.
+#
+# An entry's remaining lifetime shows how long ago its last datagram arrived. Open vSwitch does NAT in its own conntrack
+# zones, which are skipped.
 
 function tracked_flows_row(line, short, long, hint, n, mute, idle, who,   i, k, m, word, part, quiet, key, age) {
   if (!index(line, " udp ") || !(m = split(line, word)) || word[1] != "ipv4") return
@@ -10,7 +14,7 @@ function tracked_flows_row(line, short, long, hint, n, mute, idle, who,   i, k, 
   # not translated: worth a look where nobody answers one address
   if (part[5] == part[2] && part[7] == part[4] && (!hint || !quiet || part[2] ~ /^(127|22[4-9]|23[0-9]|255)\./)) return
   age = (quiet ? short : long) - word[5]
-  if (age > RECENT) return
+  if (age > TRACKED_FLOWS_MAX_IDLE) return
   key = part[2] " " part[4] " " part[5] " " part[7]
   n[key]++; mute[key] += quiet
   if (!(key in idle) || age < idle[key]) { idle[key] = age < 0 ? 0 : age; who[key] = part[1] " " part[3] }
@@ -18,7 +22,8 @@ function tracked_flows_row(line, short, long, hint, n, mute, idle, who,   i, k, 
 function tracked_flows_tell(hint, n, mute, idle, who,   key, told, part, plain) {
   for (plain = 0; plain < 2; plain++) for (key in n) {
     split(key, part, " ")
-    if ((part[1] == part[3] && part[2] == part[4]) != plain || (!hint && !mute[key]) || ++told > MANY) continue
+    if ((part[1] == part[3] && part[2] == part[4]) != plain || (!hint && !mute[key])) continue
+    if (++told > TRACKED_FLOWS_MAX_GROUPS) continue
     say("flow " key " " n[key] " " mute[key] + 0 " " idle[key] " " who[key]); ask(part[2] " " part[3])
   }
 }

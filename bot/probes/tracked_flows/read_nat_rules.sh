@@ -1,16 +1,21 @@
+# Prints the NAT rules for the flows found, after listing the flows with conntrack(8) if /proc has no table.
+#
+# Nothing here loads a module: legacy iptables, nf_tables and conntrack are only queried if the kernel already has them.
+# A kernel without /proc/modules has no modules to load.
 
 has() { command -v "$1" >/dev/null; }
 loaded() { [ ! -e /proc/modules ] || grep -q "^$1 " /proc/modules; }
 case $PLAN in list*)
   has conntrack && loaded nf_conntrack_netlink || { echo unlisted; exit 0; }
+  # shellcheck disable=SC2086 # split into words on purpose
   set -- $PLAN
-  found=$({ conntrack -L -f ipv4 -p udp -o extended 2>/dev/null || echo unlisted; } | head -n $most |
-    awk -v short="$2" -v long="$3" -v hint="$4" "$rows"'
+  found=$({ conntrack -L -f ipv4 -p udp -o extended 2>/dev/null || echo unlisted; } | head -n "$MAX_ROWS" |
+    awk -v short="$2" -v long="$3" -v hint="$4" -v most="$MAX_ROWS" "$GROUP_FLOWS"'
       function say(text) { print text }
       function ask(text) { }
       $1 == "unlisted" { print; exit }
       { tracked_flows_row($0, short, long, hint, n, mute, idle, who) }
-      END { if (NR == '$most') print "cut"; tracked_flows_tell(hint, n, mute, idle, who) }')
+      END { if (NR == most) print "cut"; tracked_flows_tell(hint, n, mute, idle, who) }')
   [ -n "$found" ] || exit 0
   printf '%s\n' "$found"
   case $found in *unlisted*) exit 0 ;; esac
@@ -21,12 +26,14 @@ esac
 find_savers ip
 { grep -qs '^nat$' /proc/net/ip_tables_names && [ -z "$legacy" ]; } ||
   { loaded nf_tables && ! has nft; } || [ -e /proc/net/ip_vs ] || echo 'all rules'
+# shellcheck disable=SC2086 # split into words on purpose
+# shellcheck disable=SC2116 # joins the lines into one
 {
   [ -z "$legacy" ] || ! grep -qs '^nat$' /proc/net/ip_tables_names || $legacy -t nat || echo unread
   ! loaded nf_tables || if has nft; then nft list ruleset; else [ -z "$modern" ] || $modern -t nat; fi || echo unread
-} 2>/dev/null | awk -v plan="$(echo $PLAN)" '
+} 2>/dev/null | awk -v plan="$(echo $PLAN)" -v most="$MAX_RULES" '
   BEGIN { n = split(plan, word); for (i = 1; i < n; i += 2) { port[word[i]]; address[word[i + 1]] } }
-  function tell() { if (++told > '$rules') { print "rules cut"; exit } print "rule " substr($0, 1, 600) }
+  function tell() { if (++told > most) { print "rules cut"; exit } print "rule " substr($0, 1, 600) }
   $0 == "unread" { print "rules cut"; exit }
   /REDIRECT|redirect|NETMAP|\.[0-9]+-[0-9]+\./ { tell(); next } # of the host itself, or of a range
   {

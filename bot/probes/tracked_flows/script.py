@@ -20,20 +20,18 @@ MOST_RULES = 400
 """Rules that may concern them. With more, nothing is said of any."""
 _AT = "/proc/sys/net/netfilter/nf_conntrack_"
 
-# A flow's remaining time tells how long ago its last datagram came. Open vSwitch translates in zones of its own.
-_ROWS = read_script(__name__, "group_flows.awk").replace("RECENT", str(RECENT)).replace("MANY", str(MANY))
+_ROWS = read_script(__name__, "group_flows.awk", TRACKED_FLOWS_MAX_IDLE=RECENT, TRACKED_FLOWS_MAX_GROUPS=MANY)
 
 GATHER = Gather(
     ("net/snmp", f"{_AT}count", f"{_AT}udp_timeout", f"{_AT}udp_timeout_stream"),
     awk=_ROWS
-    + read_script(__name__, "gather.awk").replace("AT", _AT).replace("SMALL", str(SMALL)).replace("MOST", str(MOST)),
+    + read_script(
+        __name__, "gather.awk", TRACKED_FLOWS_SYSCTLS=_AT, TRACKED_FLOWS_SMALL_TABLE=SMALL, TRACKED_FLOWS_MAX_ROWS=MOST
+    ),
 )
 
-# Nothing here loads a module: the old tables are read where they are, nf_tables and conntrack where the kernel has them
-# already. A kernel without /proc/modules has no modules to load.
 SCRIPT = (
     require_tools("awk", "grep", "head", "readlink")
     + FIND_RULE_SAVERS
-    + f"most={MOST} rules={MOST_RULES} rows='{_ROWS}'\n"
-    + read_script(__name__, "read_nat_rules.sh")
+    + read_script(__name__, "read_nat_rules.sh", MAX_ROWS=MOST, MAX_RULES=MOST_RULES, GROUP_FLOWS=_ROWS)
 )

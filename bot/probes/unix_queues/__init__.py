@@ -143,7 +143,7 @@ PROBE = Probe(
     labels=("units",),
     gather=Gather(
         (),
-        awk=read_script(__name__, "select_namespaces.awk").replace("MAX_NAMESPACES", str(MAX_NAMESPACES)),
+        awk=read_script(__name__, "select_namespaces.awk", UNIX_QUEUES_MAX_NAMESPACES=MAX_NAMESPACES),
         between=("unix-watch",),
     ),
     watches=True,

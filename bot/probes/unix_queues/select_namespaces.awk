@@ -1,9 +1,11 @@
 # Finds the network namespaces in which an application listens on a unix socket, and asks for them to be watched.
+
 function unix_queues(   i, k, word, found) {
   if (SAMPLE == 1) {
     if (OWN && unix_queues_has_server(OWN)) { found++; carry("unix-watch " ID[OWN] " " PID[OWN]) }
     for (i = 1; i <= SPACES; i++) if (i != OWN && unix_queues_has_server(i)) {
-      if (found++ < MAX_NAMESPACES) carry("unix-watch " ID[i] " " PID[i]); else carry("unix-once " ID[i] " " PID[i])
+      if (found++ < UNIX_QUEUES_MAX_NAMESPACES) carry("unix-watch " ID[i] " " PID[i])
+      else carry("unix-once " ID[i] " " PID[i])
     }
   }
   for (k = 1; k <= LINES; k++) if (CARRIED[k] ~ /^unix-(watch|once) /) ask(CARRIED[k])

@@ -1,4 +1,3 @@
-# shellcheck shell=sh
 # Counts the connections that wait at each unix listener until the next sample is due, then reads their limits.
 
 # Prints "NAMESPACE PID INODE LOOKS LOWEST PEAK PATH" for each listener at which a connection waited.
@@ -41,7 +40,6 @@ read_limit() { # namespace, pid, inode
 
 # Prints "INODE PID" with the lowest pid that holds each socket. systemd counts only if nothing else holds it.
 find_owners() { # inodes
-  # shellcheck disable=SC2012 # the targets of the links are needed
   ls -ln /proc/[0-9]*/fd /dev/null 2>/dev/null | awk -v inodes="$*" '
     BEGIN { for (n = split(inodes, word); n; n--) wanted["socket:[" word[n] "]"] = word[n] }
     /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); pid = part[3] + 0 }

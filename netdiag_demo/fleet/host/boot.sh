@@ -4,10 +4,12 @@
 # Prints "weak TEXT" for each limitation of this machine. init.sh then prints "pid N", the PID as seen by the machine.
 # Any other output is an error message, after which it ends.
 set -eu
+# shellcheck disable=SC2034 # read by other parts of the program: disk, python, prefix, mode
 name=$1 disk=$2 python=$3 prefix=$4 cgroups=$5 mode=$6
 
 read -r pid _ </proc/self/stat # this is still the machine's /proc
 hostname "$name" 2>/dev/null || echo "$name" >/proc/sys/kernel/hostname
+# shellcheck disable=SC1091 # the file is only found at run time
 . "${0%/*}/root.sh"
 private_root
 

@@ -29,6 +29,8 @@ echo "$name" >/proc/sys/kernel/hostname
 for link in /sys/class/net/vec*; do
     [ ! -e "$link" ] || ip link set "${link##*/}" name "eth${link##*/vec}"
 done
+# shellcheck disable=SC1091 # the file is only found at run time
 . /etc/netdiag-demo/env
+# shellcheck disable=SC2016 # this is code for another program
 setsid sh -c 'while :; do "$0" -I -S /etc/netdiag-demo/agent.py /dev/ttyS0; sleep 1; done' "$PYTHON" </dev/null >/var/log/agent.log 2>&1 &
 exec /bin/sh /etc/netdiag-demo/init.sh guest

@@ -8,11 +8,13 @@ if [ "$1" != guest ]; then
     [ "$word" = go ] || exit 1
 fi
 exec 3>&1 </dev/null >>/var/log/boot.log 2>&1
+# shellcheck disable=SC1091 # the file is only found at run time
 . /etc/netdiag-demo/env
 # shellcheck disable=SC2086 # split into words on purpose
 [ -z "$MODULES" ] || modprobe -a $MODULES
 ip -batch /etc/netdiag-demo/network
 sysctl -qp /etc/netdiag-demo/sysctl
+# shellcheck disable=SC1091 # the file is only found at run time
 . /etc/netdiag-demo/start
 for service in $SERVICES; do "/etc/init.d/$service" start; done
 [ "$1" != guest ] || echo "netdiag guest ready" >&3

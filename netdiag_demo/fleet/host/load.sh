@@ -1,6 +1,7 @@
 # Functions for the scripts that cause faults on a host.
 # `load NAME KIND WORD...` starts programs/load.py, if it is not running yet, and waits until its load is established.
 # `unload NAME` ends it. `becomes CONDITION` waits for a condition.
+# shellcheck disable=SC1091 # the file is only found at run time
 . /etc/netdiag-demo/env
 
 # Nothing here starts a program only to look, because that takes a guest long.

@@ -7,6 +7,7 @@
 set -eu
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 action=$1 name=$2
+# shellcheck disable=SC1090 # the file exists only on a demo host
 . "/etc/default/$name"
 run=/run/pods/$name
 port=veth-$name

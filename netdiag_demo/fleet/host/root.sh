@@ -1,5 +1,6 @@
 # Functions for starting a host: `private_root` creates its root file system in root/ in the directory of its disk.
 # Needs the variables name, disk, python, prefix and mode.
+# shellcheck disable=SC2154 # set by other parts of the program: disk, mode, python, prefix
 
 whole() { mount -t overlay overlay -o "lowerdir=/,upperdir=$disk/upper,workdir=$disk/work" root; }
 
@@ -23,8 +24,10 @@ pieces() {
 }
 
 private_root() {
+    # shellcheck disable=SC2164 # the callers use set -e
     cd "$disk"
     if [ "$mode" = bind ] || ! whole 2>/dev/null; then pieces; fi
+    # shellcheck disable=SC2164 # the callers use set -e
     cd root
     mkdir -p proc sys dev run
     if [ ! -x ".$python" ]; then # the interpreter is in a directory that the private root hides

@@ -13,6 +13,7 @@ PATH=/usr/sbin:/usr/bin:/sbin:/bin
 name=${0##*/}
 pidfile=/run/$name.pid
 POD='' RELOAD='' READY=''
+# shellcheck disable=SC1090 # the file exists only on a demo host
 . "/etc/default/$name"
 
 running() { [ -s "$pidfile" ] && kill -0 "$(cat "$pidfile")" 2>/dev/null; }

@@ -4,8 +4,10 @@
 # Arguments: NAME, DISK, PYTHON, its PREFIX, MODE (overlay|bind), ROOM (directory of the serial line's pipes),
 # MEGABYTES, then PORT and MAC of each link. Its output is the guest's console.
 set -eu
+# shellcheck disable=SC2034 # read by other parts of the program: python, prefix, mode
 name=$1 disk=$2 python=$3 prefix=$4 mode=$5 room=$6 memory=$7
 shift 7
+# shellcheck disable=SC1091 # the file is only found at run time
 . "${0%/*}/root.sh"
 private_root
 mount -t proc proc /proc

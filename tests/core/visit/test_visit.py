@@ -261,8 +261,8 @@ TIMEOUTS: dict[str, tuple[dict[str, Callable[[Path], object]], bool]] = {
 
 
 def guessed(argv: Sequence[str], path: str) -> str:
-    likely = HEAD[HEAD.index("likely() {") : HEAD.index("sure() {")]
-    program = f"PATH={path}\n{likely}\nif likely; then echo GNU; else echo ask; fi\n"
+    function = HEAD[HEAD.index("timeout_looks_like_gnu() {") : HEAD.index("detect_timeout() {")]
+    program = f"PATH={path}\n{function}\nif timeout_looks_like_gnu; then echo GNU; else echo ask; fi\n"
     done = subprocess.run(argv, input=program, capture_output=True, text=True, timeout=20, check=True)
     return done.stdout.strip()
 
