@@ -13,12 +13,13 @@ demo:  ## start a local Slack, demo hosts with real faults, and the bot; needs n
 	@if [ "$$(id -u)" = 0 ] || ! command -v sudo >/dev/null; then exec .venv/bin/netdiag demo $(ARGS); \
 	else exec sudo .venv/bin/netdiag demo $(ARGS); fi
 
-lint:  ## check style, types and import layers
+lint:  ## check style, types, import layers and shell scripts
 	@.ci/setup test
 	.venv/bin/ruff check .
 	.venv/bin/ruff format --check .
 	.venv/bin/mypy
 	.venv/bin/lint-imports --no-logo
+	find . -name '.?*' -prune -o -name '*.sh' -exec shellcheck .ci/setup {} +
 
 test:  ## run lint and all tests, with the kernel lab and the browser
 	@.ci/setup test
