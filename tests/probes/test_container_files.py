@@ -110,7 +110,7 @@ def test_the_configuration_of_keepalived_comes_from_its_container_only(host: dic
 @pytest.mark.parametrize(
     ("program", "file", "text", "line"),
     [
-        (["keepalived"], "etc/keepalived/lb.conf", VIRTUAL_SERVER, "keepalived"),
+        (["keepalived"], "etc/keepalived/keepalived.conf", VIRTUAL_SERVER, "keepalived"),
         (["kube-proxy", "--config=/etc/proxy"], "etc/proxy", "excludeCIDRs:\n- 10.9.0.0/16\n", "10.9.0.0/16"),
     ],
     ids=["keepalived", "kube-proxy"],
