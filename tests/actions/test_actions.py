@@ -36,6 +36,7 @@ from bot.probes.sockstat import SockstatFacts
 from bot.probes.sockstat.limits import Limits
 from bot.probes.sysctl_net import KEYS, SysctlFacts
 from bot.probes.units import Unit, UnitsFacts
+from tests import snapshots
 from tests.fakes.host import SHELLS
 
 CATALOG, PROBES = actions.catalog(), probes.catalog()
@@ -406,7 +407,7 @@ def test_a_plan_says_what_the_change_and_its_undo_do(path: Path) -> None:
     action = CATALOG[path.parent.name]
     planned = action.plan(action.params.model_validate(case["with"]), seen(case))
     assert not isinstance(planned, Refused), planned.reason
-    assert read_card(planned) == case["card"]
+    snapshots.check_entry(path, ["card"], case.get("card", ""), read_card(planned))
     assert len(planned.told) in {0, len(planned.steps)}, "one sentence for each step, or none"
     for words in filter(None, (planned, planned.undo)):
         assert words.title[:1].islower(), "it follows the host's name: node-3: restart nginx?"

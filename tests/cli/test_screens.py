@@ -1,10 +1,8 @@
 """Whole screens, at 80 columns and piped: what an on-call engineer sees over a serial console, and what a script gets.
 
-The expected screens are files in `screens`. After a change, look at each difference: `WRITE_SCREENS=yes` makes the
-files anew.
+The snapshots are the files in `screens`.
 """
 
-import os
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from datetime import timedelta
@@ -32,6 +30,7 @@ from bot.core.timeline.events import EventKind, TimelineEvent
 from bot.core.timeline.timeline import Timeline
 from bot.engine.change.propose import proposal_of_record
 from bot.probes import catalog
+from tests import snapshots
 from tests.adapters.slack.fake_slack import finding, host, report
 from tests.fakes.approval import ALICE, BOB, DAVE, POLICY, START, change, ground, plan, proposed, slack
 
@@ -163,13 +162,11 @@ SHOWN: Mapping[str, Callable[[], RenderableType]] = {
 
 @pytest.mark.parametrize("width", [80, WIDTH_WHEN_PIPED])
 @pytest.mark.parametrize("name", SHOWN)
-def test_a_screen_is_as_it_was_looked_at(name: str, width: int) -> None:
+def test_a_screen_matches_its_snapshot(name: str, width: int) -> None:
     out = StringIO()
     PlainConsole(file=out, width=width, highlight=False).print(SHOWN[name](), crop=False)
     file = SCREENS / f"{name}.{'piped' if width == WIDTH_WHEN_PIPED else width}.txt"
-    if os.environ.get("WRITE_SCREENS"):
-        file.write_text(out.getvalue())
-    assert out.getvalue() == file.read_text()
+    snapshots.check_file(file, out.getvalue())
 
 
 def test_a_table_that_is_too_wide_becomes_paragraphs_with_whole_names() -> None:

@@ -10,8 +10,10 @@ import yaml
 from bot import actions, probes
 from bot.adapters.files.playbooks.cases import run_case
 from bot.adapters.files.playbooks.load import lint_playbooks, list_all_notes, load_playbooks
+from tests import snapshots
 
-MISTAKES: Mapping[str, Any] = yaml.safe_load(Path(__file__).with_name("mistakes.yaml").read_text("utf-8"))
+FILE = Path(__file__).with_name("mistakes.yaml")
+MISTAKES: Mapping[str, Any] = yaml.safe_load(FILE.read_text("utf-8"))
 PROBES, ACTIONS = probes.catalog(), actions.catalog()
 
 
@@ -47,8 +49,9 @@ def test_a_mistake_is_told_with_its_place_cause_and_remedy(tmp_path: Path, part:
     row = MISTAKES[part][mistake]
     old, new = row["write"]
     assert old in MISTAKES[base]
-    told = row["told"]
-    assert ask(tmp_path, MISTAKES[base].replace(old, new, 1)) == ([told] if isinstance(told, str) else told)
+    told = list(ask(tmp_path, MISTAKES[base].replace(old, new, 1)))
+    assert told, "updating the snapshot must not accept a mistake that is no longer reported"
+    snapshots.check_entry(FILE, [part, mistake, "told"], row.get("told", ""), told[0] if len(told) == 1 else told)
 
 
 def test_a_playbook_with_a_misspelt_counter_loads_as_in_earlier_versions(tmp_path: Path) -> None:

@@ -19,7 +19,8 @@ from bot.core.report.report import Finding
 from tests.fakes.approval import change, proposed
 from tests.fakes.clock import START
 
-_FILE: Mapping[str, Any] = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text("utf-8"))
+CARDS_FILE = Path(__file__).with_suffix(".yaml")
+_FILE: Mapping[str, Any] = yaml.safe_load(CARDS_FILE.read_text("utf-8"))
 
 
 @dataclass(frozen=True, slots=True)

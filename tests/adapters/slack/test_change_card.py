@@ -29,7 +29,8 @@ from bot.adapters.slack.views.change_details import build_change_details, format
 from bot.blockkit import find_violations
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
 from bot.core.change.change import Change, HostCheck, Undo
-from tests.adapters.slack.cards import CASES, CardCase, make_change, read_message, read_note
+from tests import snapshots
+from tests.adapters.slack.cards import CARDS_FILE, CASES, CardCase, make_change, read_message, read_note
 from tests.fakes.approval import change, plan, proposed
 from tests.fakes.clock import START
 from tests.fakes.hostile_text import NAUGHTY, markup_left, texts
@@ -55,11 +56,12 @@ def words(part: object) -> str:
     return "\n".join(texts(part))
 
 
-@pytest.mark.parametrize("case", CASES.values(), ids=CASES)
-def test_the_card_says_what_is_the_case_in_each_moment(case: CardCase) -> None:
+@pytest.mark.parametrize("name", CASES)
+def test_the_card_says_what_is_the_case_in_each_moment(name: str) -> None:
+    case = CASES[name]
     message = build_change_card(case.record, "token", case.around)
-    assert read_message(message) == case.says
-    assert read_note(case) == case.note
+    snapshots.check_entry(CARDS_FILE, ["cards", name, "says"], case.says, read_message(message))
+    snapshots.check_entry(CARDS_FILE, ["cards", name, "note"], case.note, read_note(case))
     assert len(message.text) <= NOTIFICATION_MAX
     for view in (message.body(), build_change_details(case.record)):
         assert find_violations(view) == []
