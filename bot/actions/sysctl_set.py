@@ -180,8 +180,9 @@ def _build_plan(
 ) -> Plan | Refused:
     key, (old, value), owner = params.key, values, name_owner(space, snapshot)
     enter, target = ((), (IN_HOST_NETNS,)) if params.persist else enter_namespace(space)
-    # core/trends/drift.py finds the key and the label in these words
-    read = HostCheck(about=f"{key} in {space.label}", argv=(*enter, "sysctl", "-n", key), expect=old)
+    read = HostCheck(
+        about=f"{key} in {space.label}", argv=(*enter, "sysctl", "-n", key), expect=old, namespace=space.label
+    )
     where = describe_place(space.label, space.id)
     risk, impact = describe_effect(key, old, value, sockets)
     title, does = _describe(key, old, value, sockets, owner)

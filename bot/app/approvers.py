@@ -27,7 +27,7 @@ async def check_people(api: SlackApi, policy: Policy) -> AsyncIterator[Preflight
     doubtful = False
     for (person, key), standing in zip(ids, found, strict=True):
         if standing.fault:
-            row = _describe_fault(person, key.rpartition(":")[2], standing.fault)
+            row = _describe_fault(person, key.rpartition(":")[2], standing)
             doubtful |= row[1] is None
             yield row
     well = [(person, standing) for (person, _), standing in zip(ids, found, strict=True) if not standing.fault]
@@ -41,7 +41,7 @@ async def check_people(api: SlackApi, policy: Policy) -> AsyncIterator[Preflight
         if group.slack_usergroup:
             listed = await SlackUsergroups(api).list_on_call(group.slack_usergroup)
             if isinstance(listed, OnCallUnknown):
-                missing = NO_GROUP in listed.reason
+                missing = listed.code == NO_GROUP
                 said = "there is no such user group" if missing else listed.reason
                 remedy = f"correct slack_usergroup of {name} in policy.yaml" if missing else "try again later"
                 yield ABOUT, missing or None, f"{name}: {group.slack_usergroup}: {said}", remedy
@@ -60,14 +60,14 @@ def _name_team(key: str, team: str) -> str:
     return key if ":" in ident else f"slack:{team}:{ident}"
 
 
-def _describe_fault(person: str, ident: str, fault: str) -> PreflightRow:
-    if fault.endswith(NOBODY):
+def _describe_fault(person: str, ident: str, standing: Standing) -> PreflightRow:
+    if standing.lookup_error in NOBODY:
         remedy = "copy the id from the person's profile in Slack (More, Copy member ID) into policy.yaml"
         return ABOUT, True, f"{person}: Slack knows nobody with the id {ident}", remedy
-    if fault.startswith("could not"):
-        return ABOUT, None, f"{person}: {ident} {fault}", "try again later"
+    if standing.lookup_error:
+        return ABOUT, None, f"{person}: {ident} {standing.fault}", "try again later"
     remedy = f"only full members may approve: `netdiag people remove {person}`, or write another id"
-    return ABOUT, True, f"{person}: {ident} {fault}", remedy
+    return ABOUT, True, f"{person}: {ident} {standing.fault}", remedy
 
 
 async def _list_terminal_users(policy: Policy) -> set[str]:

@@ -11,7 +11,6 @@ from dataclasses import replace
 
 from bot.adapters.files.policy import FilePolicy
 from bot.adapters.store import Store
-from bot.adapters.store.find import NONE_YET
 from bot.adapters.store.state_dir import DATABASE, HALT, find_state_dir
 from bot.app.backup_log import LAST_BACKUP
 from bot.app.doctor_finding import DoctorFinding, DoctorState, name_command
@@ -51,10 +50,10 @@ async def check_store(settings: Settings, _target: str = "") -> AsyncIterator[Do
         refuse_leftover(settings)
         journal = await Store.look(settings.state, SystemClock(), url=settings.store)
     except NoStore as error:
-        if str(error).endswith(NONE_YET):
+        if error.first_run:
             yield DoctorFinding("store", "skipped", str(error))
-        else:  # with the wrong one, nothing else is told of the bot
-            about, _, remedy = str(error).rpartition(": ")
+        else:  # the wrong store says nothing about the bot
+            about, remedy = error.parts or (str(error), "")
             yield DoctorFinding("store", "fault", about, remedy)
         return
     try:

@@ -1,9 +1,8 @@
 """Opens the store that a command looks into, and none that was left in a home directory by mistake."""
 
 from bot.adapters.store import Store
-from bot.adapters.store.find import explain_leftover
+from bot.adapters.store.find import leftover_error
 from bot.app.this_machine import SystemClock
-from bot.core.errors import NoStore
 from bot.settings import Settings
 
 
@@ -15,5 +14,5 @@ async def open_existing_store(settings: Settings) -> Store:
 
 def refuse_leftover(settings: Settings) -> None:
     """Raise NoStore if nobody named or used the store of the settings, and this machine has another one."""
-    if not settings.names_store and (why := explain_leftover(settings.state)):
-        raise NoStore(why)
+    if not settings.names_store and (error := leftover_error(settings.state)):
+        raise error

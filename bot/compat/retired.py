@@ -4,6 +4,7 @@ netdiag itself never imports this module. A retired optimisation is replaced by 
 """
 
 import asyncio
+import re
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
 from contextlib import closing, contextmanager
@@ -518,3 +519,11 @@ ThreadState = tuple[str, str]
 
 
 Rows = Mapping[str, Sequence[str]]
+# Parsing of netdiag's own messages
+
+OWN_CHANGE = "requested this change, so somebody else must approve it"
+
+
+def drop_time(reason: str) -> str:
+    """The reason for a halt without its time. `Standstill.brief` replaces this."""
+    return re.sub(r", [-0-9T:]+Z\)$", ")", reason)

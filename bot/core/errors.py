@@ -8,10 +8,21 @@ that one request.
 from collections.abc import Iterable
 from dataclasses import dataclass
 from difflib import get_close_matches
+from typing import Self
 
 
 class NetdiagError(Exception):
     """An error that the reader can fix. The message names place, fault and remedy, and is shown as it is (exit 2)."""
+
+    parts: tuple[str, str] | None = None
+    """The problem and the remedy, for output that shows them separately."""
+
+    @classmethod
+    def with_remedy(cls, problem: str, remedy: str, separator: str = "; ") -> Self:
+        """An error whose message consists of these two parts."""
+        error = cls(f"{problem}{separator}{remedy}")
+        error.parts = problem, remedy
+        return error
 
 
 class RequestError(NetdiagError):
@@ -27,6 +38,9 @@ class ConfigError(NetdiagError):
 
 class NoStore(ConfigError):
     """There is no store where one was expected. The message says where this machine has one, and what to do."""
+
+    first_run = False
+    """Whether nothing points to a store elsewhere, so netdiag may simply never have run."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,8 +61,13 @@ class Unavailable(ConfigError):
 def suggest_name(name: str, valid: Iterable[str]) -> str:
     """A hint for a misspelt name: `; did you mean "x"?`, or the valid names if they are few, or nothing."""
     names = sorted(set(valid))
-    close = get_close_matches(name, names, n=1, cutoff=0.6)
-    return f'; did you mean "{close[0]}"?' if close else list_names(names)
+    close = closest_name(name, names)
+    return f'; did you mean "{close}"?' if close else list_names(names)
+
+
+def closest_name(name: str, valid: Iterable[str]) -> str:
+    """The valid name that a misspelt one probably means, or ""."""
+    return next(iter(get_close_matches(name, list(valid), n=1, cutoff=0.6)), "")
 
 
 def list_names(valid: Iterable[str]) -> str:

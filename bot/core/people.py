@@ -38,6 +38,8 @@ class Standing:
     actor: Actor
     fault: str = ""
     usergroups: frozenset[str] = frozenset()
+    lookup_error: str = ""
+    """The error code, if `fault` is a failed lookup."""
 
 
 def explain_unknown_person(name: str) -> str:

@@ -11,7 +11,7 @@ from enum import StrEnum
 from zoneinfo import ZoneInfo
 
 from bot.core.change.approvers import find_slack_id
-from bot.core.change.kill_switch import KillSwitch, drop_time
+from bot.core.change.kill_switch import KillSwitch, Standstill
 from bot.core.change.policy import Policy
 from bot.core.faults.silence import Silence
 from bot.core.sweep.sweep import Pause, Sweep
@@ -77,7 +77,7 @@ def check_halt(reason: str, switch: KillSwitch | None) -> Chore | None:
     if not reason:
         return None
     remedy = "Type /netdiag resume" if switch else "Delete the file"
-    said = f"All changes are still stopped: {drop_time(reason)}."
+    said = f"All changes are still stopped: {Standstill(reason, switch).brief}."
     return Chore(Need.HALT, "", said, f"{remedy} if that is over.", switch.by if switch else "")
 
 

@@ -7,7 +7,6 @@ from datetime import datetime
 
 import structlog
 
-from bot.core.change.kill_switch import KILL_SWITCH_KEY, KillSwitch
 from bot.core.change.policy import Policy
 from bot.core.errors import NetdiagError
 from bot.core.faults.silence import find_silence
@@ -28,6 +27,7 @@ from bot.core.upkeep import (
     list_due,
     list_readers,
 )
+from bot.engine.change.kill_switch import read_halt
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import SweepConfigSource
 from bot.engine.ports.store import FleetHistory, Journal, JournalDown
@@ -118,9 +118,8 @@ class UpkeepService:
 
     async def _check_store(self) -> list[Chore]:
         """What the store and the files of sweeps tell."""
-        known = await self.journal.recall(*KILL_SWITCH_KEY)
-        switch, reason = KillSwitch.model_validate(known) if known else None, await self.journal.halted()
-        found = [check_halt(reason, switch if switch and switch.words == reason else None)]
+        halt = await read_halt(self.journal)
+        found = [check_halt(halt.reason, halt.switch)]
         found += [await self._check_sweep(sweep) for sweep in self.plans.plan().sweeps.values()]
         return [chore for chore in found if chore is not None]
 

@@ -57,9 +57,9 @@ def _parse_destinations(word: str) -> list[Destination]:
         ip_address(there.host)  # the brackets of an IPv6 address are no range
         return [there]
     try:
-        return [parse_destination(one) for one in expand_ranges(word)]
+        return [parse_destination(one, "host") for one in expand_ranges(word)]
     except ValueError as error:
-        raise RequestError(str(error).replace("jump host", "host")) from None
+        raise RequestError(str(error)) from None
 
 
 def parse_people(text: str, login: str) -> list[FirstPerson]:

@@ -42,7 +42,7 @@ async def check_workspace(
         try:
             me = await api.open()
         except ConfigError as error:
-            about, _, remedy = str(error).rpartition("; ")
+            about, remedy = error.parts or (str(error), "")
             yield "tokens", True, about, remedy
             return
         try:

@@ -187,7 +187,7 @@ class SlackSession:
         self._session: aiohttp.ClientSession | None = None
         self._client: CountedClient | None = None
         self._me: BotIdentity | None = None
-        self._lacking = ""
+        self._lacking: ConfigError | None = None
         """Which scopes the bot token lacks, with the remedy. Only what needs them does not work."""
         self._checked = self._app_checked = -inf
         self._app_refused = ""
@@ -221,7 +221,7 @@ class SlackSession:
             raise
         if self._lacking:
             await self.close()
-            raise ConfigError(self._lacking)
+            raise self._lacking
         return self.me
 
     async def open_web_api(self) -> None:
@@ -248,14 +248,14 @@ class SlackSession:
             self._checked = self.queue.now()
         except CALL_ERRORS as error:
             await self.close()
-            raise Unavailable(_explain_failure(BOT_TOKEN, self.base_url, error)) from None
+            raise _explain_failure(BOT_TOKEN, self.base_url, error) from None
 
     async def check_app_token(self) -> None:
         """Verify the token that messages from people come by. Raises Unavailable, with the remedy."""
         try:
             await self.client.apps_connections_open(app_token=self.app_token)
         except CALL_ERRORS as error:
-            raise Unavailable(_explain_failure(APP_TOKEN, self.base_url, error)) from None
+            raise _explain_failure(APP_TOKEN, self.base_url, error) from None
 
     async def find_trouble(self) -> str:
         """Why Slack takes no calls from the bot, or "". Asks Slack at most once a minute."""
@@ -268,7 +268,7 @@ class SlackSession:
                     return f"Slack's Web API does not answer: {error_code(error)}"
             self._checked = self.queue.now()
         refused = self.client.refused
-        return _token_error(BOT_TOKEN, refused) if refused else self._lacking
+        return str(_token_error(BOT_TOKEN, refused) if refused else self._lacking or "")
 
     async def find_app_trouble(self) -> str:
         """Why Slack gives the bot no connection, if it refuses the app-level token; else "". Seldom asks Slack."""
@@ -278,7 +278,7 @@ class SlackSession:
                 await self.client.apps_connections_open(app_token=self.app_token)
             except CALL_ERRORS as error:
                 self._app_refused = error_code(error) if error_code(error) in TOKEN_REFUSED else ""
-        return _token_error(APP_TOKEN, self._app_refused) if self._app_refused else ""
+        return str(_token_error(APP_TOKEN, self._app_refused)) if self._app_refused else ""
 
     def anonymous(self) -> AsyncWebClient:
         """A client without a token over the same session: bolt adds the token to each request itself."""
@@ -295,23 +295,24 @@ class SlackSession:
             await session.close()
 
 
-def _explain_missing_scopes(answer: AsyncSlackResponse) -> str:
+def _explain_missing_scopes(answer: AsyncSlackResponse) -> ConfigError | None:
     headers = {str(name).lower(): value for name, value in (answer.headers or {}).items()}
     granted = headers.get("x-oauth-scopes")
     if granted is None:
-        return ""
+        return None
     missing = SCOPES - {scope.strip() for scope in granted.split(",")}
     remedy = "update the app from slack-manifest.yaml and reinstall it to the workspace"
-    return f"Slack: the bot token lacks {', '.join(sorted(missing))}; {remedy}" if missing else ""
+    problem = f"Slack: the bot token lacks {', '.join(sorted(missing))}"
+    return ConfigError.with_remedy(problem, remedy) if missing else None
 
 
-def _explain_failure(which: str, base_url: str, error: BaseException) -> str:
+def _explain_failure(which: str, base_url: str, error: BaseException) -> Unavailable:
     if isinstance(error, SlackApiError) and not is_outage(error):
         return _token_error(which, error_code(error))
-    return (
-        f"Slack is not reachable at {base_url}: {error_code(error)} {error}".rstrip() + "; check the network and proxy"
-    )
+    problem = f"Slack is not reachable at {base_url}: {error_code(error)} {error}".rstrip()
+    return Unavailable.with_remedy(problem, "check the network and proxy")
 
 
-def _token_error(which: str, code: str) -> str:
-    return f"Slack refused the {which}: {code}; create a new one in the app's settings (netdiag manual slack)"
+def _token_error(which: str, code: str) -> Unavailable:
+    remedy = "create a new one in the app's settings (netdiag manual slack)"
+    return Unavailable.with_remedy(f"Slack refused the {which}: {code}", remedy)

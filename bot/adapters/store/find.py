@@ -10,7 +10,7 @@ from urllib.parse import quote
 
 from bot.adapters.store.state_dir import DATABASE, HEADS
 from bot.adapters.store.tables import MOVED
-from bot.core.errors import ConfigError
+from bot.core.errors import ConfigError, NoStore
 
 USUAL = (Path("/var/lib/netdiag"), Path("/state"))
 """The state directories of the systemd unit and of the container."""
@@ -55,25 +55,42 @@ def holds_store(state: Path) -> bool:
         return True  # damaged, or somebody else's
 
 
-def explain_missing_store(state: Path) -> str:
-    """That a state directory has no store, where the stores of this machine are, and what to do."""
+def missing_store_error(state: Path) -> NoStore:
+    """The error for a state directory without a store. It says where this machine has one, and what to do."""
     missing = f"{state}: there is no store in this directory"
-    if elsewhere := _find_elsewhere(state):
-        return f"{missing}{elsewhere}"
+    if error := _point_elsewhere(state, missing):
+        return error
     if (state / HEADS).exists():
-        return f"{missing}, but the signed heads of one: it is in another database, so set NETDIAG_STORE"
-    return f"{missing}; name that of the bot with --state or NETDIAG_STATE. {NONE_YET}"
+        problem = f"{missing}, but the signed heads of one"
+        return NoStore.with_remedy(problem, "it is in another database, so set NETDIAG_STORE", ": ")
+    return first_run_error(f"{missing}; name that of the bot with --state or NETDIAG_STATE")
 
 
-def explain_leftover(state: Path) -> str:
-    """Why the store in a directory that nobody named is not the one that is meant; "" if it may be.
+def first_run_error(message: str) -> NoStore:
+    """The error for a store that may not have been created yet."""
+    error = NoStore(f"{message}. {NONE_YET}")
+    error.first_run = True
+    return error
+
+
+def leftover_error(state: Path) -> NoStore | None:
+    """The error for an unused store in the default directory, if this machine has another store.
 
     In 0.1.0, each command that looked into the wrong directory left an empty store there.
     """
     if not has_store(state) or _was_used(state):
-        return ""
-    elsewhere = _find_elsewhere(state)
-    return f"{state}: nobody ever used the store in this directory{elsewhere}" if elsewhere else ""
+        return None
+    return _point_elsewhere(state, f"{state}: nobody ever used the store in this directory")
+
+
+def explain_missing_store(state: Path) -> str:
+    """The message of `missing_store_error`."""
+    return str(missing_store_error(state))
+
+
+def explain_leftover(state: Path) -> str:
+    """The message of `leftover_error`, or ""."""
+    return str(leftover_error(state) or "")
 
 
 def _was_used(state: Path) -> bool:
@@ -84,15 +101,16 @@ def _was_used(state: Path) -> bool:
         return True  # damaged, or of an older schema: opening it says more
 
 
-def _find_elsewhere(state: Path) -> str:
-    """The end of a sentence that says where else this machine has a store, or ""."""
+def _point_elsewhere(state: Path, problem: str) -> NoStore | None:
+    """An error that adds to `problem` where else this machine has a store. None if it has no other."""
     for place in dict.fromkeys([*_find_open_stores(), *USUAL]):
         try:
             if place != state and has_store(place):
-                return f", but in {place}: add --state {place}, or set `state` in /etc/netdiag/netdiag.toml"
+                remedy = f"add --state {place}, or set `state` in /etc/netdiag/netdiag.toml"
+                return NoStore.with_remedy(f"{problem}, but in {place}", remedy, ": ")
         except ConfigError as error:
-            return f". The right one may be in {error}"
-    return ""
+            return NoStore.with_remedy(problem, f"The right one may be in {error}", ". ")
+    return None
 
 
 def _name_owner(path: Path) -> str:

@@ -17,13 +17,13 @@ from bot.adapters.store.connect import (
     lock_schema,
     sqlite_url,
 )
-from bot.adapters.store.find import NONE_YET, holds_store
+from bot.adapters.store.find import first_run_error, holds_store
 from bot.adapters.store.history.tables import metadata
 from bot.adapters.store.rows import fetch_all
 from bot.adapters.store.state_dir import StateDir, create_database_file
 from bot.adapters.store.write_lock import describe_database_error
 from bot.core.audit import ChainHead, genesis_hash
-from bot.core.errors import ConfigError, NoStore, Unavailable
+from bot.core.errors import ConfigError, Unavailable
 
 MOST_META = 10
 """Rows that are read of a table that may be another program's; netdiag's has three."""
@@ -100,9 +100,7 @@ async def _load_or_create(engine: AsyncEngine, *, create: bool = True, beside: S
     async with engine.execution_options(**READ_OPTIONS).begin() as connection:
         known = await connection.run_sync(read_meta)
     if not known and not create:
-        raise NoStore(
-            f"{engine.url}: there is no store in this database; set the right one with NETDIAG_STORE. {NONE_YET}"
-        )
+        raise first_run_error(f"{engine.url}: there is no store in this database; set the right one with NETDIAG_STORE")
     if not known and beside is not None and holds_store(beside.path):
         remedy = f"`netdiag migrate` moves it here; to begin a new one, move {beside.database} away"
         raise ConfigError(f"{engine.url}: this database is empty, and {beside.path} has a store in SQLite; {remedy}")

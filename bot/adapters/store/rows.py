@@ -12,6 +12,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from bot.adapters.store import tables
 from bot.core.audit import AuditEntry
 from bot.core.change.approval import ChangeRecord
+from bot.core.change.legacy_text import read_denial
 from bot.engine.ports.store import Place, Values
 
 _VALUE = select(tables.memory.c.value).where(
@@ -63,7 +64,10 @@ def parse_entry(row: RowMapping, epoch: str) -> AuditEntry:
 
 def parse_record(row: RowMapping) -> ChangeRecord:
     """The change record in a row of `changes`."""
-    return ChangeRecord.model_validate_json(row["record"])
+    record = ChangeRecord.model_validate_json(row["record"])
+    if record.denied_by and not record.denial:
+        return record.model_copy(update={"denial": read_denial(record.reason, record.denied_by)})
+    return record
 
 
 def format_value(value: Mapping[str, Any]) -> str:

@@ -13,7 +13,7 @@ from sqlalchemy import RowMapping, select
 
 from bot.adapters.store import rows, tables
 from bot.adapters.store.connect import connect_database, sqlite_url
-from bot.adapters.store.find import explain_missing_store, has_store
+from bot.adapters.store.find import has_store, missing_store_error
 from bot.adapters.store.history import HistoryStore
 from bot.adapters.store.open import OpenedStore, open_store
 from bot.adapters.store.signed_head import SignedHeads
@@ -32,7 +32,6 @@ from bot.adapters.store.write_lock import Transactions
 from bot.core.audit import AuditEntry, AuditEvent, ChainHead, LogVerifier, Verification
 from bot.core.change.approval import Admission, ChangeRecord, ChangeState, Decision, Transitioned, refuse_busy_host
 from bot.core.change.kill_switch import KILL_SWITCH_KEY, KillSwitch, KillSwitchDecision
-from bot.core.errors import NoStore
 from bot.core.timestamps import format_timestamp
 from bot.core.trends.retention import Retention
 from bot.engine.ports.clock import Clock
@@ -86,7 +85,7 @@ class Store:
         """
         there = url is None and has_store(state)
         if not (there or create or url):
-            raise NoStore(explain_missing_store(state))
+            raise missing_store_error(state)
         place = prepare_state_dir(state)
         if there:
             changed, trouble = share_database_files(place)
@@ -146,7 +145,7 @@ class Store:
         Raises NoStore if there is none, and ConfigError as `open` does.
         """
         if not url and not has_store(state):
-            raise NoStore(explain_missing_store(state))
+            raise missing_store_error(state)
         place = find_state_dir(state)
         begun = await open_store(place, url, create=False)
         store = cls(begun, place, load_keys(state, create=False), clock, Retention())

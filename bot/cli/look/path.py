@@ -120,12 +120,7 @@ def render_path(report: PathReport) -> Group:
 def _render_capture(capture: PathCapture) -> Iterator[RenderableType]:
     count = f"{format_count(capture.packets, 'packet')}, headers only"
     yield Text.assemble(("\n  captured", "bold cyan"), (f"  {count}", "dim"))
-    told = terminal.Table.grid(padding=(0, 1, 0, 0))
-    told.add_column(no_wrap=True)
-    for line in capture.lines:
-        when, _, what = line.partition(": ")
-        told.add_row(*((f"{when}:", what) if when.endswith(" s") else ("", line)))
-    yield terminal.indent_lines(told)
+    yield from (terminal.indent_lines(Text(line)) for line in capture.lines)
     yield from (terminal.indent_lines(Text(note, "dim")) for note in capture.notes)
 
 

@@ -115,8 +115,9 @@ def name_approvers(record: ChangeRecord, policy: Policy) -> str:
 def describe_approval(record: ChangeRecord, policy: Policy) -> str:
     """What a change still needs: `alice or bob may approve`, `needs 2 of alice, bob, carol`."""
     left = record.people - len(record.votes)
-    names = name_approvers(record, policy)
-    return f"{names} may approve" if left < 2 else f"needs {left} of {names.replace(' or ', ', ')}"  # noqa: PLR2004
+    if left <= 1:
+        return f"{name_approvers(record, policy)} may approve"
+    return f"needs {left} of {', '.join(one.name for one in list_missing_approvers(record, policy)) or 'nobody'}"
 
 
 def _name_requester(record: ChangeRecord) -> str:

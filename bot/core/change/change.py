@@ -29,6 +29,13 @@ class _Value(BaseModel):
     model_config = ConfigDict(frozen=True, defer_build=True, extra="forbid", populate_by_name=True)
 
 
+def _later(default: Any = "", **limits: Any) -> Any:
+    """A field that older changes lack. It is left out while it is empty: their hash stays the same, and the version
+    that wrote them can still read them.
+    """
+    return Field(default=default, exclude_if=lambda value: not value, **limits)
+
+
 class HostCheck(_Value):
     """A read of the host and its expected output (blanks at both ends trimmed, runs of blanks as one space)."""
 
@@ -37,13 +44,8 @@ class HostCheck(_Value):
     argv: Argv
     expect: str
     compare: CompareMode = CompareMode.EQUALS
-
-
-def _later(default: Any = "", **limits: Any) -> Any:
-    """A field that older changes lack. It is left out while it is empty: their hash stays the same, and the version
-    that wrote them can still read them.
-    """
-    return Field(default=default, exclude_if=lambda value: not value, **limits)
+    namespace: str = _later()
+    """The label of the network namespace, if this check reads the sysctl that the change sets."""
 
 
 class Undo(_Value):
@@ -112,6 +114,8 @@ class Plan(_Value):
     """What people get by it, in one sentence with numbers: "Lets 4,096 connections wait instead of 128."."""
     told: tuple[str, ...] = _later(())
     """One sentence for each of `steps`, where the commands are too long to read on a phone."""
+    bare_summary: str = _later()
+    """For a rollback: `summary` without the ID of the change that it reverts."""
     keep: str = _later()
     """Why it is not persistent, or how to make it so: "/etc/sysctl.conf:12 sets 128 at boot."."""
 

@@ -5,7 +5,6 @@ that were already sent run to their end on the host. Nothing is sent after the s
 """
 
 import hashlib
-import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
@@ -74,6 +73,11 @@ class Standstill:
         return bool(self.reason)
 
     @property
+    def brief(self) -> str:
+        """The reason without the time: "bad rollout (alice)"."""
+        return f"{self.switch.why} ({self.switch.by})" if self.switch else self.reason
+
+    @property
     def needed(self) -> int:
         """How many more people must agree."""
         return max(0, self.people - len(self.switch.clearing)) if self.switch else 0
@@ -104,11 +108,6 @@ def describe_standstill(
         tuple(record for record in waiting if record.state is ChangeState.APPROVED),
         tuple(record for record in waiting if record.state is ChangeState.PENDING),
     )
-
-
-def drop_time(reason: str) -> str:
-    """The reason of a standstill as people read it, without the time: "bad rollout (alice)"."""
-    return re.sub(r", [-0-9T:]+Z\)$", ")", reason)
 
 
 def _list_missing(policy: Policy, clearing: tuple[str, ...]) -> tuple[Approver, ...]:

@@ -7,6 +7,7 @@ identity belongs to one person, so that two accounts of one human never count as
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from enum import StrEnum
 from fnmatch import fnmatchcase
 from types import MappingProxyType
 
@@ -35,11 +36,22 @@ class ApprovalRequirement:
     """Which step the rule applies to, and at which risk: "service.restart is high risk"."""
 
 
+class Refusal(StrEnum):
+    """The kinds of refusal that a front end treats specially."""
+
+    OTHER = "other"
+    OWN_CHANGE = "own-change"
+    """The requester tried to approve. The reason names the approvers."""
+    NOT_APPROVER = "not-approver"
+    """The person is in none of the required groups. The reason names the approvers."""
+
+
 @dataclass(frozen=True, slots=True)
 class PolicyDenial:
     """The policy does not allow it. `reason` says why and what to configure."""
 
     reason: str
+    kind: Refusal = Refusal.OTHER
 
 
 @dataclass(frozen=True, slots=True)
@@ -171,8 +183,13 @@ def _are_fewer(policy: Policy, names: Sequence[str], people: int) -> bool:
     return len(known) < people and not any(group.slack_usergroup for group in groups)
 
 
+def describe_quorum(people: int, groups: Sequence[str]) -> str:
+    """Who must approve: "1 of net-oncall"."""
+    return f"{people} of {' or '.join(groups)}"
+
+
 def _describe_requirement(people: int, groups: Sequence[str], ttl: int) -> str:
-    return f"{people} of {' or '.join(groups)} within {format_exact_duration(ttl)}"
+    return f"{describe_quorum(people, groups)} within {format_exact_duration(ttl)}"
 
 
 def _covers_action(actions: Sequence[str], action: str) -> bool:
@@ -222,7 +239,8 @@ def find_eligible_voter(policy: Policy, groups: Sequence[str], standing: Standin
         return name
     return PolicyDenial(
         f"{name} is not in {' or '.join(groups) or 'any approvers group'}: approvers are "
-        f"{format_approvers(policy, groups)}"
+        f"{format_approvers(policy, groups)}",
+        Refusal.NOT_APPROVER,
     )
 
 

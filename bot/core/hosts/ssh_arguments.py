@@ -88,15 +88,18 @@ class Destination:
         return f"{f'{self.user}@' if self.user else ''}{host}{f':{self.port}' if self.port else ''}"
 
 
-def parse_destination(text: str) -> Destination:
-    """Parse `[user@]host[:port]` or `ssh://…`. An IPv6 address with a port is in brackets. Raises ValueError."""
+def parse_destination(text: str, noun: str = "jump host") -> Destination:
+    """Parse `[user@]host[:port]` or `ssh://…`. An IPv6 address with a port is in brackets.
+
+    Raises ValueError, whose message calls it a `noun`.
+    """
     user, _, rest = text.strip().removeprefix("ssh://").rstrip("/").rpartition("@")
     host, _, port = rest.rpartition(":")
     if (rest.startswith("[") and rest.endswith("]")) or not host or (":" in host and not host.startswith("[")):
         host, port = rest, ""
     host = host.removeprefix("[").removesuffix("]")
     if not host or host.startswith("-") or re.search(r"\s", host) or (port and not port.isdecimal()):
-        raise ValueError(f'"{text[:80]}" is no jump host; write it like user@host:port')
+        raise ValueError(f'"{text[:80]}" is no {noun}; write it like user@host:port')
     return Destination(host, user or None, int(port) if port else None)
 
 

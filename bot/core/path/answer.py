@@ -71,6 +71,23 @@ class PathCapture(_Value):
     """All headers, as a pcapng file."""
 
 
+class SummaryParts(_Value):
+    """The summary of a path in parts, for front ends that lay it out themselves."""
+
+    headline: str
+    """The result: "web-1 cannot reach db-1:5432"."""
+    detail: str = ""
+    """The cause or the measurements: "gw-1 has no route"."""
+    after_change: str = ""
+    """The headline when the path is checked again, if it differs: "web-1 still cannot reach db-1:5432"."""
+    separator: str = ": "
+
+    def join(self, *, after_change: bool = False) -> str:
+        """The summary as one sentence."""
+        headline = (after_change and self.after_change) or self.headline
+        return f"{headline}{self.separator}{self.detail}" if self.detail else headline
+
+
 class PathReport(_Value):
     """The answer: a sentence, the hosts on the way, and where and why connections end."""
 
@@ -93,6 +110,7 @@ class PathReport(_Value):
     capture: PathCapture | None = None
     failures: Mapping[str, HostFailure] = Field(default_factory=dict, exclude=True)
     """The hosts that could not be read, for the log."""
+    parts: SummaryParts | None = Field(default=None, exclude=True)
 
     def document(self) -> Mapping[str, Any]:
         """The JSON document."""
@@ -153,12 +171,9 @@ def _spell_keys(command: str) -> str:
 
 
 def split_summary(report: PathReport) -> tuple[str, str]:
-    """The answer in two sentences: what users suffer, as a heading without a full stop, and why."""
-    head, _, why = report.summary.partition(": ")
-    if report.status is PathStatus.OK:
-        head = f"{report.from_} reaches {report.to}"
-        why = report.summary.removeprefix(head).lstrip(":, ")
-    return _begin_sentence(head, report), _begin_sentence(f"{why}.", report) if why else ""
+    """The answer as a heading without a full stop, and a sentence with the detail."""
+    parts = report.parts or SummaryParts(headline=report.summary)
+    return _begin_sentence(parts.headline, report), _begin_sentence(f"{parts.detail}.", report) if parts.detail else ""
 
 
 def _begin_sentence(text: str, report: PathReport) -> str:
@@ -169,5 +184,4 @@ def _begin_sentence(text: str, report: PathReport) -> str:
 
 def describe_new_answer(report: PathReport) -> str:
     """What has become of a path that was broken: "web-1 reaches db-1:5432 now, 6 of 6 attempts"."""
-    reaches = f"{report.from_} reaches {report.to}"
-    return report.summary.replace(reaches, f"{reaches} now", 1).replace(" cannot reach ", " still cannot reach ", 1)
+    return report.parts.join(after_change=True) if report.parts else report.summary

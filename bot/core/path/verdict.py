@@ -2,11 +2,11 @@
 
 from collections import Counter
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from statistics import median_high
 
 from bot.core.durations import format_exact_duration
-from bot.core.path.answer import HopState, PathAttempts, PathCause, PathHop, PathStatus, name_hop
+from bot.core.path.answer import HopState, PathAttempts, PathCause, PathHop, PathStatus, SummaryParts, name_hop
 from bot.core.path.question import PathQuestion
 from bot.core.report.report import Finding, Severity
 
@@ -62,6 +62,7 @@ class Verdict:
     hops: tuple[PathHop, ...]
     broken_at: str | None = None
     cause: PathCause | None = None
+    parts: SummaryParts | None = None
 
 
 def judge_path(question: PathQuestion, tried: Sequence[Tried], hops: Sequence[PathHop], *, arrives: bool) -> Verdict:
@@ -72,38 +73,55 @@ def judge_path(question: PathQuestion, tried: Sequence[Tried], hops: Sequence[Pa
     good = [one.milliseconds for one in tried if one.outcome in REACHED]
     attempts = PathAttempts(sent=len(tried), answered=len(good), milliseconds=tuple(good))
     named = f"{question.begin} reaches {question.end}"
+
+    def verdict(
+        status: PathStatus, parts: SummaryParts, where: str | None = None, cause: PathCause | None = None
+    ) -> Verdict:
+        return Verdict(status, parts.join(), attempts, tuple(hops), where, cause, parts)
+
     if good and len(good) == len(tried):
-        spoilt = IN_SPITE if any(one.outcome == "answered" for one in tried) else IN_SPITE | {QUEUE_FULL}
-        where, cause, because = _explain(hops, certain=True, among=spoilt)
+        answered = any(one.outcome == "answered" for one in tried)
+        where, cause, because = _explain(hops, certain=True, among=IN_SPITE if answered else IN_SPITE | {QUEUE_FULL})
         if cause is not None:
-            summary = f"{question.begin} connects to {question.end}, but it is not well{because}"
-            return Verdict(PathStatus.BROKEN, summary, attempts, tuple(hops), where, cause)
+            headline = f"{question.begin} connects to {question.end}, but it is not well"
+            return verdict(PathStatus.BROKEN, SummaryParts(headline=headline, detail=because), where, cause)
         if median_high(good) < SLOW_MS:
+            separator, detail = (
+                (", ", _describe_success(tried)) if answered else (": ", f"it connects, {_describe_success(tried)}")
+            )
+            parts = SummaryParts(headline=named, detail=detail, after_change=f"{named} now", separator=separator)
             shown = tuple(hop.model_copy(update={"state": _without_blame(hop)}) for hop in hops)
-            return Verdict(PathStatus.OK, f"{named}{_describe_success(tried)}", attempts, shown)
+            return replace(verdict(PathStatus.OK, parts), hops=shown)
         where, cause, because = _explain(hops, certain=False)
-        summary = f"{named}, but only after about {_say_seconds(median_high(good))}"
-        summary += because or ": the first packet is lost"
-        return Verdict(PathStatus.SLOW, summary, attempts, tuple(hops), where, cause)
+        slow = f"but only after about {_say_seconds(median_high(good))}"
+        detail = because or "the first packet is lost"
+        parts = SummaryParts(headline=f"{named}, {slow}", detail=detail, after_change=f"{named} now, {slow}")
+        return verdict(PathStatus.SLOW, parts, where, cause)
     heard = any(one.outcome != "sent" for one in tried)
     where, cause, because = _explain(hops if tried else _ignore_sources(hops), certain=not heard)
     if cause is None and not heard:
         if question.port is None and arrives and all(map(_would_pass, hops)):
-            summary = f"{named}, as every host on the way says; nothing was sent"
-            return Verdict(PathStatus.OK, summary, attempts, tuple(hops))
-        why = ": nothing refused the datagrams, and nothing answered them" if tried else _describe_doubt(hops)
-        return Verdict(PathStatus.UNKNOWN, f"it is unknown whether {named}{why}", attempts, tuple(hops))
+            detail = "as every host on the way says; nothing was sent"
+            return verdict(
+                PathStatus.OK, SummaryParts(headline=named, detail=detail, after_change=f"{named} now", separator=", ")
+            )
+        detail = "nothing refused the datagrams, and nothing answered them" if tried else _describe_doubt(hops)
+        headline = f"it is unknown whether {named}"
+        return verdict(
+            PathStatus.UNKNOWN, SummaryParts(headline=headline, detail=detail, after_change=f"{headline} now")
+        )
     if cause is None:
         word = Counter(one.outcome for one in tried if one.outcome not in REACHED).most_common(1)[0][0]
         sender = next((f", says {one.sender}" for one in tried if one.outcome == word and one.sender), "")
         cause = PathCause(id=f"path-{word.replace(' ', '-')}", summary=WORDS.get(word, word) + sender)
-        because = f": {cause.summary}"
+        because = cause.summary
     if good:
-        failed = f"{len(tried) - len(good)} of {len(tried)}"
-        summary = f"{failed} connections from {question.begin} to {question.end} fail{because}"
+        headline = f"{len(tried) - len(good)} of {len(tried)} connections from {question.begin} to {question.end} fail"
+        still = ""
     else:
-        summary = f"{question.begin} cannot reach {question.end}{because}"
-    return Verdict(PathStatus.BROKEN, summary, attempts, tuple(hops), where, cause)
+        headline = f"{question.begin} cannot reach {question.end}"
+        still = f"{question.begin} still cannot reach {question.end}"
+    return verdict(PathStatus.BROKEN, SummaryParts(headline=headline, detail=because, after_change=still), where, cause)
 
 
 def _explain(
@@ -115,7 +133,7 @@ def _explain(
         return None, None, ""
     cause = PathCause(id=finding.id, summary=finding.short or finding.summary)
     words = f"{name_hop(where)} {finding.summary}" if finding.playbook == PLAYBOOK else f"{where.host}: {cause.summary}"
-    return where.host, cause, f": {words}"
+    return where.host, cause, words
 
 
 def is_certain(finding: Finding) -> bool:
@@ -176,15 +194,14 @@ def _describe_doubt(hops: Sequence[PathHop]) -> str:
     """What would stop a connection whose source is not translated."""
     found = ((hop, one) for hop in hops for one in hop.details if one.id in BY_SOURCE)
     hop, finding = next(found, (None, None))
-    return f": {hop.host} {finding.summary}, unless another address stands for it" if hop and finding else ""
+    return f"{hop.host} {finding.summary}, unless another address stands for it" if hop and finding else ""
 
 
 def _describe_success(tried: Sequence[Tried]) -> str:
     took = median_high(one.milliseconds for one in tried)
-    what = "" if any(one.outcome == "answered" for one in tried) else ": it connects"
     late = [one.milliseconds for one in tried if one.milliseconds >= SLOW_MS]
     but = f", {len(late)} of them only after about {_say_seconds(max(late))}" if late else ""
-    return f"{what}, {len(tried)} of {len(tried)} attempts, {f'{took:.0f} ms' if took >= 1 else 'below 1 ms'}{but}"
+    return f"{len(tried)} of {len(tried)} attempts, {f'{took:.0f} ms' if took >= 1 else 'below 1 ms'}{but}"
 
 
 def _say_seconds(milliseconds: float) -> str:

@@ -6,7 +6,7 @@ from typing import Any
 
 from pydantic_core import ErrorDetails
 
-from bot.core.errors import suggest_name
+from bot.core.errors import closest_name, list_names
 from bot.core.playbook.file_format import CONFIRM, NAME
 
 _PATTERNS: Mapping[str, str] = {
@@ -65,10 +65,8 @@ def suggest_key(key: str, valid: Iterable[str]) -> tuple[str, str]:
     """The valid key that is meant, or "", and a hint that names it."""
     keys = list(valid)
     meant = next((name for name, others in _ELSEWHERE.items() if name in keys and key.lower() in others), "")
-    hint = f'; did you mean "{meant}"?' if meant else suggest_name(key, keys)
-    if "did you mean" in hint:
-        meant = hint.split('"')[1]
-    return meant, hint
+    meant = meant or closest_name(key, keys)
+    return meant, f'; did you mean "{meant}"?' if meant else list_names(keys)
 
 
 def describe_fault(detail: ErrorDetails, pattern: str | None = None, keys: Sequence[str] = ()) -> str:

@@ -159,6 +159,8 @@ class Proposal(_Value):
     """The run that proposed it. If that is another one, its card stands there."""
     expires: str | None = None
     refused: str | None = None
+    quorum: str = Field(default="", exclude_if=lambda quorum: not quorum)
+    """Who must approve, without the time limit: "1 of net-oncall"."""
 
 
 class ProbeCoverage(_Value):

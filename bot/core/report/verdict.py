@@ -44,7 +44,7 @@ class OfferedFix(_Value):
     steps: tuple[str, ...] = ()
     """What each step does, if the fix is expected to take several."""
     approval: str = ""
-    """In words: "1 of net-oncall within 30 min"."""
+    """Who must approve: "1 of net-oncall"."""
     card: str = ""
     """The address of its card, if that is in another thread: somebody else asked for the same fix before."""
 
@@ -226,7 +226,7 @@ def name_hosts_of_steps(steps: Sequence[ManualStep], host: str) -> tuple[ManualS
 def _build_fix(proposal: Proposal) -> OfferedFix:
     title = proposal.title or proposal.summary or proposal.action
     steps = (title, *proposal.following) if proposal.following else ()
-    return OfferedFix(change=proposal.change, title=title, steps=steps, approval=proposal.approval)
+    return OfferedFix(change=proposal.change, title=title, steps=steps, approval=proposal.quorum or proposal.approval)
 
 
 def _group_unknown(hosts: Sequence[HostReport]) -> tuple[Unknown, ...]:

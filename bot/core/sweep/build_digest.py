@@ -6,6 +6,7 @@ groups the news by cause.
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict
 
 from bot.core.faults import silence
 from bot.core.faults.fault import ENDED_STAGES, HOST_UNREAD, NETDIAG_PLAYBOOK, Fault
@@ -16,6 +17,7 @@ from bot.core.sweep.channel_state import make_notification
 from bot.core.sweep.digest import AffectedHost, Digest, DigestItem, NewsKind, OpenCause, Suppressed, UnknownHosts
 from bot.core.sweep.digest_input import DigestInput
 from bot.core.sweep.news import FaultKey, FaultNews, collect_news, ended_with_cause, fault_key, is_covered_by_cause
+from bot.core.sweep.suppression import Suppression, find_suppression
 from bot.core.text import sanitize_text
 
 HEAT_MAP_COLUMNS = 24
@@ -178,17 +180,19 @@ def _count_suppressed(scene: DigestInput, parts: Sequence[FaultNews]) -> tuple[S
 
     Findings under maintenance do not become faults, so they are counted from the report.
     """
-    groups: dict[str, list[Severity]] = {}
+    groups: dict[Suppression, list[Severity]] = {}
     for piece in parts:
-        if piece.held:
-            groups.setdefault(piece.held, []).append(piece.fault.severity)
+        if piece.held and (suppression := find_suppression(scene, piece.fault, piece.news)):
+            groups.setdefault(suppression, []).append(piece.fault.severity)
     known = {fault_key(fault) for fault in scene.faults if fault.stage in PRESENT_STAGES}
     for host in scene.report.hosts:
         for finding in host.findings:
             if host.host in scene.maintenance and (host.host, finding.fingerprint) not in known:
-                groups.setdefault(f"maintenance: {scene.maintenance[host.host]}", []).append(finding.severity)
+                groups.setdefault(Suppression(f"maintenance: {scene.maintenance[host.host]}"), []).append(
+                    finding.severity
+                )
     return tuple(
-        Suppressed(why=why, count=len(found), worst=min(found, key=SEVERITY_RANK.__getitem__))
+        Suppressed(**asdict(why), count=len(found), worst=min(found, key=SEVERITY_RANK.__getitem__))
         for why, found in groups.items()
     )
 

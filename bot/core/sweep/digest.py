@@ -99,6 +99,9 @@ class Suppressed(_DigestValue):
     why: str
     count: int
     worst: Severity
+    rate_capped: bool = Field(default=False, exclude_if=lambda capped: not capped)
+    brief: str = Field(default="", exclude_if=lambda brief: not brief)
+    """`why` without the Slack account ID in it, if it has one."""
 
 
 class FaultNotification(_DigestValue):

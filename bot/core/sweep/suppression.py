@@ -6,6 +6,8 @@ They only delay notifications. What still holds afterwards is notified then. Fau
 meantime are never notified.
 """
 
+from dataclasses import dataclass
+
 from bot.core.faults import silence
 from bot.core.faults.fault import Fault
 from bot.core.report.report import Severity
@@ -19,17 +21,33 @@ DEFERRABLE_NEWS = frozenset({NewsKind.RESOLVED, NewsKind.BETTER, NewsKind.SETTLE
 """Kinds of news that wait until quiet hours are over, even if the fault is critical."""
 
 
-def suppression_reason(scene: DigestInput, fault: Fault, kind: NewsKind) -> str:
-    """Why a piece of news is suppressed, as text; "" if it is not. The first reason that applies."""
+@dataclass(frozen=True, slots=True)
+class Suppression:
+    """Why a notification is suppressed. The fields are those of `Suppressed`."""
+
+    why: str
+    rate_capped: bool = False
+    brief: str = ""
+
+
+def find_suppression(state: DigestInput, fault: Fault, kind: NewsKind) -> Suppression | None:
+    """The first reason to suppress a notification, or None."""
     for name in (fault.host, *fault.through):
-        if name in scene.maintenance:
-            return f"maintenance: {scene.maintenance[name]}"
-        host = scene.hosts.get(name)  # None: removed from the inventory, so no silence covers it
-        over = silence.find_silence(scene.silences, host, fault.id, scene.now) if host else None
-        if over is not None:
-            return f"silenced by {over.owner}: {over.why}"
-    if scene.quiet and (fault.severity is not Severity.CRITICAL or kind in DEFERRABLE_NEWS):
-        return f"quiet hours: {scene.quiet}"
-    if scene.capped and not (fault.severity is Severity.CRITICAL and kind in URGENT_NEWS):
-        return f"{RATE_CAP}: {scene.capped}"
-    return ""
+        if name in state.maintenance:
+            return Suppression(f"maintenance: {state.maintenance[name]}")
+        host = state.hosts.get(name)  # None: removed from the inventory, so no silence covers it
+        active = silence.find_silence(state.silences, host, fault.id, state.now) if host else None
+        if active is not None:
+            brief = f"silenced: {active.why}" if active.owner.startswith("slack:") else ""
+            return Suppression(f"silenced by {active.owner}: {active.why}", brief=brief)
+    if state.quiet and (fault.severity is not Severity.CRITICAL or kind in DEFERRABLE_NEWS):
+        return Suppression(f"quiet hours: {state.quiet}")
+    if state.capped and not (fault.severity is Severity.CRITICAL and kind in URGENT_NEWS):
+        return Suppression(f"{RATE_CAP}: {state.capped}", rate_capped=True)
+    return None
+
+
+def suppression_reason(scene: DigestInput, fault: Fault, kind: NewsKind) -> str:
+    """Why a notification is suppressed, as text; "" if it is not."""
+    found = find_suppression(scene, fault, kind)
+    return found.why if found else ""

@@ -53,6 +53,10 @@ class TimelineEvent:
     """How many times in a row it happened."""
     last: datetime | None = None
     """When it happened last, if more than once."""
+    brief: str = ""
+    """A shorter `text` for chat, without the ID of the change or the list of findings. Empty: `text` is short."""
+    impact: str = ""
+    """For a fault: its impact."""
 
 
 ALREADY = "already open: "
@@ -76,7 +80,13 @@ def tell_fault(fault: Fault, since: datetime, until: datetime) -> Iterator[Timel
     already = bool(before) and turns[len(before) - 1][1]
     within = [turns[len(before) - 1], *within] if already else within
     harm = sanitize_text(fault.harm or fault.summary or fault.title, 400)
-    common = {"hosts": (fault.host,), "severity": fault.severity, "finding": fault.id, "key": fault.fingerprint}
+    common = {
+        "hosts": (fault.host,),
+        "severity": fault.severity,
+        "finding": fault.id,
+        "key": fault.fingerprint,
+        "impact": harm,
+    }
     left = fault.stage is FaultStage.LEFT
     over = "no longer checked" if left else sanitize_text(fault.relief, 400) or f"over: {harm}"
 
@@ -147,10 +157,12 @@ def tell_log(
         unmeasured = event.data.get("effect") == "not-checked"  # an undo: what it undid is told by itself
         if kind is None or there is None or swept or unmeasured:
             continue
-        told = event
+        told = brief = event
         if isinstance(read := event.data.get("hosts"), Mapping):
             seen = {name: value for name, value in read.items() if name in hosts}
             told = AuditEvent(event.kind, event.actor, event.at, event.change, {**event.data, "hosts": seen})
+            statuses = {name: {"status": one.get("status")} for name, one in seen.items() if isinstance(one, Mapping)}
+            brief = replace(told, data={**event.data, "hosts": statuses}) if kind is EventKind.DIAGNOSIS else told
         ident = event.change or ""
         identify = ident not in told_changes or same[names.changes.get(ident, "")] > 1
         told_changes.add(ident)
@@ -160,6 +172,7 @@ def tell_log(
             kind=kind,
             what=event.kind,
             text=write_sentence(told, names, name_actor, identify=identify),
+            brief=write_sentence(brief, names, name_actor, identify=False),
             hosts=there,
             who=event.actor,
             change=event.change or "",
@@ -194,7 +207,7 @@ def list_open_faults(events: Iterable[TimelineEvent]) -> list[TimelineEvent]:
     for event in events:
         if event.kind is EventKind.FAULT and event.what in ("opened", "resolved", "left"):
             last[event.finding, event.hosts, event.key] = event
-    return [replace(event, text=event.text.removeprefix(ALREADY)) for event in last.values() if event.what == "opened"]
+    return [replace(event, text=event.impact or event.text) for event in last.values() if event.what == "opened"]
 
 
 def merge_events(found: Iterable[TimelineEvent], hosts: Collection[str]) -> tuple[TimelineEvent, ...]:
@@ -229,7 +242,7 @@ def _merge_hosts(events: Sequence[TimelineEvent], hosts: Collection[str]) -> Tim
         text = (
             f"{where}: {text}" if len(names) <= MAX_HOSTS else f"{format_count(len(names), 'host')} ({where}): {text}"
         )
-    return replace(first, hosts=names, text=text)
+    return replace(first, hosts=names, text=text, brief=first.brief if text == first.text else "")
 
 
 def _merge_repeats(events: Sequence[TimelineEvent]) -> TimelineEvent:

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from bot.core.change.approval import ChangeRecord, ChangeState
+from bot.core.change.legacy_text import read_sysctl_checks
 from bot.core.diagnosis.kernel_settings import same_value
 from bot.core.trends.history import KernelSetting
 
@@ -83,19 +84,17 @@ def list_applied_settings(records: Iterable[ChangeRecord]) -> Sequence[AppliedSe
         change = record.change
         if change.action != "sysctl.set" or record.state not in (ChangeState.DONE, ChangeState.UNKNOWN):
             continue
-        name = str(change.with_.get("key", ""))
-        for check in change.plan.verify:
-            what, inside, where = check.about.partition(" in ")
-            if what == name and inside:
-                found.append(
-                    AppliedSetting(
-                        host=change.host,
-                        key=f"{where} {name}",
-                        value=check.expect,
-                        change=change.id,
-                        requester=change.requester,
-                        voters=record.voters,
-                        at=record.settled_at or record.intent_at or change.created,
-                    )
-                )
+        checks = [(check.namespace, check.expect) for check in change.plan.verify if check.namespace]
+        found += [
+            AppliedSetting(
+                host=change.host,
+                key=f"{namespace} {change.with_.get('key', '')}",
+                value=value,
+                change=change.id,
+                requester=change.requester,
+                voters=record.voters,
+                at=record.settled_at or record.intent_at or change.created,
+            )
+            for namespace, value in checks or read_sysctl_checks(change)
+        ]
     return found

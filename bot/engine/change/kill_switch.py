@@ -37,19 +37,25 @@ async def clear_kill_switch(
     return done
 
 
+async def read_halt(journal: Journal) -> Standstill:
+    """Why changes are stopped, and the kill switch if that is the cause. Raises JournalDown."""
+    reason = await journal.halted()
+    stored = await journal.recall(*KILL_SWITCH_KEY) if reason else None
+    current = KillSwitch.model_validate(stored) if stored else None
+    return Standstill(reason, current if current and current.words == reason else None)  # a halt file takes precedence
+
+
 async def read_standstill(journal: Journal, policy: PolicySource, clock: Clock) -> Standstill:
     """Whether all changes are stopped, and what waits for them to go on. Raises JournalDown."""
-    reason = await journal.halted()
-    if not reason:
-        return Standstill()
-    kept = await journal.recall(*KILL_SWITCH_KEY)
+    halt = await read_halt(journal)
+    if not halt:
+        return halt
     records = await journal.list(states=[ChangeState.PENDING, ChangeState.APPROVED])
     try:
         asked = policy.policy()
     except ConfigError:
         asked = Policy()  # nobody can let changes go on before the file is mended, and that is told when they try
-    known = KillSwitch.model_validate(kept) if kept else None
-    return switch.describe_standstill(reason, known, records, asked, clock.now())
+    return switch.describe_standstill(halt.reason, halt.switch, records, asked, clock.now())
 
 
 async def read_ended_switch(journal: Journal) -> KillSwitch | None:

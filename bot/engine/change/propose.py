@@ -20,7 +20,7 @@ from bot.core.change.approval import (
 )
 from bot.core.change.change import Change, FollowUp, LaterStep, Plan, list_expected_steps, number_steps
 from bot.core.change.host_program import compose_apply_program, compose_confirm_program
-from bot.core.change.policy import Policy, PolicyDenial, find_requirement, requester_name
+from bot.core.change.policy import Policy, PolicyDenial, describe_quorum, find_requirement, requester_name
 from bot.core.change.sequence import excludes, is_reversible, list_commands, list_steps, list_undo_commands, whole_risk
 from bot.core.change.wording import (
     describe_gain,
@@ -331,7 +331,8 @@ def proposal_of_record(record: ChangeRecord) -> Proposal:
     """The proposal of a stored change."""
     found = _proposal_of_change(record.change, approval=record.approval)
     voters = tuple(vote.person for vote in record.votes)
-    return found.model_copy(update={"run": record.run, "approved_by": voters})
+    quorum = describe_quorum(record.people, record.groups)
+    return found.model_copy(update={"run": record.run, "approved_by": voters, "quorum": quorum})
 
 
 def _proposal_of_change(change: Change, *, approval: str = "", refused: str | None = None) -> Proposal:

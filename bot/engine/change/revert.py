@@ -7,6 +7,7 @@ from pydantic import ValidationError
 from bot.core.change.action import Refused
 from bot.core.change.approval import FINAL_STATES, ChangeRecord, ChangeState, required_approval
 from bot.core.change.change import Change, LaterStep, Plan, Undo
+from bot.core.change.legacy_text import read_bare_summary
 from bot.core.change.policy import PolicyDenial, find_person
 from bot.core.change.sequence import list_repeated
 from bot.core.change.wording import name_step
@@ -91,8 +92,9 @@ def inverse_change(change: Change, new: str, nonce: str, requester: str, policy_
     gets neutral ones: its own would say the opposite.
     """
     plan = change.plan
+    summary = plan.bare_summary or read_bare_summary(change)  # so that repeated reverts do not pile up prefixes
     means = plan.undo or Undo(
-        summary=f"puts back what it changed ({_bare_summary(change)})",
+        summary=f"puts back what it changed ({summary})",
         impact=f"what change {change.id} did to the host ends; its card says what that was",
     )
     back = Plan(
@@ -101,7 +103,8 @@ def inverse_change(change: Change, new: str, nonce: str, requester: str, policy_
         precondition=plan.verify,
         verify=plan.precondition,
         risk=means.risk or plan.risk,
-        summary=f"{_prefix(change.id)}{means.summary}",
+        summary=f"revert {change.id}: {means.summary}",
+        bare_summary=means.summary,
         title=means.title or "undo an earlier change",
         does=means.does or f"Puts back what change {change.id} changed.",
         impact=means.impact,
@@ -109,7 +112,7 @@ def inverse_change(change: Change, new: str, nonce: str, requester: str, policy_
         takes=plan.takes,
         step_limit=plan.step_limit,
         undo=Undo(
-            summary=_bare_summary(change),
+            summary=summary,
             impact=plan.impact,
             not_fixed=plan.not_fixed,
             risk=plan.risk,
@@ -161,12 +164,3 @@ def undo_steps(done: Sequence[Change], names: Iterator[str], nonce: str, request
         for one in (*back, *repeated)
     )
     return first.model_copy(update={"later": later, "keeps": bool(later)})
-
-
-def _prefix(change: str) -> str:
-    return f"revert {change}: "
-
-
-def _bare_summary(change: Change) -> str:
-    """The summary of a change without the mention of the one that it reverts: reverts of reverts stay short."""
-    return change.plan.summary.removeprefix(_prefix(change.reverts or ""))

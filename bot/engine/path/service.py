@@ -93,6 +93,7 @@ class PathService:
             protocol=question.protocol,
             status=verdict.status,
             summary=verdict.summary,
+            parts=verdict.parts,
             attempts=verdict.attempts,
             hops=verdict.hops,
             broken_at=verdict.broken_at,

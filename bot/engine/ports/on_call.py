@@ -11,6 +11,8 @@ class OnCallUnknown:
     """It is not known who is on call. Others are asked then."""
 
     reason: str
+    code: str = ""
+    """The error code of the service, if it gave one."""
 
 
 class OnCall(Protocol):

@@ -19,7 +19,6 @@ from bot.core.sweep.digest import Digest
 from bot.core.sweep.digest_input import DigestInput
 from bot.core.sweep.missed_runs import describe_missed_runs
 from bot.core.sweep.run import RunPhase, SweepRun, run_message_key
-from bot.core.sweep.suppression import RATE_CAP
 from bot.core.sweep.sweep import Sweep
 from bot.core.trends.finding_kinds import PLAYBOOK_NAMES
 from bot.core.trends.findings import add_trend_findings, hosts_with_odd_settings
@@ -211,7 +210,7 @@ async def unreported_runs(history: FleetHistory, sweep: Sweep, fire: SweepRun) -
 
 
 def _was_suppressed(fire: SweepRun) -> bool:
-    return fire.digest is not None and any(part.why.startswith(RATE_CAP) for part in fire.digest.held)
+    return fire.digest is not None and any(part.rate_capped for part in fire.digest.held)
 
 
 def _faults_with_offers(report: Report, seen: Mapping[str, Snapshot]) -> frozenset[tuple[str, str]]:

@@ -15,6 +15,7 @@ from bot.adapters.slack.views.card_progress import describe_moment, list_hearers
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.approvers import Approver
 from bot.core.change.change import Change
+from bot.core.change.kill_switch import KillSwitch
 from bot.core.report.report import Finding
 from tests.fakes.approval import change, proposed
 from tests.fakes.clock import START
@@ -53,10 +54,12 @@ def _read_case(case: Mapping[str, Any]) -> CardCase:
         }
     )
     near = dict(case.get("around", {}))
+    switch = KillSwitch(**near["switch"]) if "switch" in near else None
     around = CardContext(
         now=near.get("now", START),
         asked=tuple(Approver(*one) for one in near.get("asked", [])),
-        halted=near.get("halted", ""),
+        halted=switch.words if switch else near.get("halted", ""),
+        switch=switch,
         taken_by=near.get("taken_by", ""),
         finding=Finding.model_validate(_FILE["finding"]),
         newer=near.get("newer", ""),

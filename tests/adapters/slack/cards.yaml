@@ -343,7 +343,7 @@ cards:
       [Commands and checks] [⋮ Approve with a reason…]
       [Approve (Run this now? lb-1: take the dead server out of 198.18.0.220:6379. Medium risk: connections through the other server are not touched. It can be undone.)] [Deny…]
   halted:
-    around: {asked: [[bob, U0BOB]], halted: "bad rollout (alice, 2030-05-13T08:58:00Z)"}
+    around: {asked: [[bob, U0BOB]], switch: {why: bad rollout, by: alice, at: "2030-05-13T08:58:00Z"}}
     says: |
       node-3: fix on hold. All changes are stopped.
       # node-3: fix on hold
@@ -646,7 +646,7 @@ cards:
       *Next: *netdiag reads node-3 until it knows, and never sends it again.
       *If node-3 cannot tell: *look there, then type netdiag changes settle c0ffee01 --as done|failed|reverted --reason ...
   denied:
-    record: {state: denied, denied_by: bob, reason: "denied by bob: not before the night run ends"}
+    record: {state: denied, denied_by: bob, denial: not before the night run ends}
     says: |
       node-3: bob denied this fix. Nothing was changed.
       *node-3: bob denied this fix.*

@@ -14,7 +14,16 @@ from bot.core.change.wish import ChangeWish, NotProposed
 from bot.core.errors import RequestError
 from bot.core.faults.silence import Silence, SilenceRequest
 from bot.core.hosts.host import FailureCause, HostFailure
-from bot.core.path.answer import HopState, PathAttempts, PathCapture, PathCause, PathHop, PathReport, PathStatus
+from bot.core.path.answer import (
+    HopState,
+    PathAttempts,
+    PathCapture,
+    PathCause,
+    PathHop,
+    PathReport,
+    PathStatus,
+    SummaryParts,
+)
 from bot.core.path.question import PathQuestion
 from bot.core.people import Actor, Standing
 from bot.core.report.counts import CountedThing, CountsReport, HostCounts
@@ -144,11 +153,12 @@ class FakeDesk:
         made = []
         if self.mends_paths:
             made.append(await self.propose(actor.key, "w1", id="cpath", fingerprint="f"))
+        parts = SummaryParts(headline=f"{question.begin} cannot reach it", detail=f"{router} has no route")
         return PathReport(
             proposals=tuple(map(proposal_of_record, made)),
             run="w1", started="2030-05-13T09:00:00Z", seconds=6, asker=actor.key, from_=question.begin, to=question.end,
             protocol="tcp", status=PathStatus.BROKEN,
-            summary=f"{question.begin} cannot reach it: {router} has no route",
+            summary=parts.join(), parts=parts,
             hops=hops, broken_at=router, cause=PathCause(id="path-no-route", summary="No route."),
             attempts=PathAttempts(sent=6),
             capture=CAPTURE if question.capture else None,

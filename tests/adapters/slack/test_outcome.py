@@ -32,9 +32,7 @@ def parent(*names: str) -> ParentMessage:
 
 def record(cause: str, state: ChangeState = ChangeState.DONE, **fields: Any) -> ChangeRecord:
     made = change(id=f"c-{cause}", host="node-3", fingerprint=cause)
-    return ChangeRecord(
-        change=made, digest=made.digest, state=state, approval="1 of net-oncall within 30 min", **fields
-    )
+    return ChangeRecord(change=made, digest=made.digest, state=state, groups=("net-oncall",), **fields)
 
 
 def message(verdict: ParentMessage, *records: ChangeRecord, **more: Any) -> Message:

@@ -50,6 +50,7 @@ def proposal(**fields: Any) -> Proposal:
         "reversible": False,
         "summary": "raise the queue limit",
         "approval": "1 of net-oncall within 30 min",
+        "quorum": "1 of net-oncall",
     }
     return Proposal(**(values | fields))
 

@@ -335,7 +335,14 @@ def desks(bot: Bot) -> tuple[FakeSweeps, FakeSilences]:
 
     async def timeline(target: str, since: str, _actor: Actor) -> Timeline:
         events = [
-            TimelineEvent(NINE, EventKind.CHANGE, "x", f"{since} event {n} at 25:61 UTC (change c0ffee{n})", (target,))
+            TimelineEvent(
+                NINE,
+                EventKind.CHANGE,
+                "x",
+                f"{since} event {n} at 25:61 UTC (change c0ffee{n})",
+                (target,),
+                brief=f"{since} event {n} at 25:61 UTC",
+            )
             for n in range(20)
         ]
         return Timeline((target,), NINE, NINE, tuple(events), missing=("all before",))

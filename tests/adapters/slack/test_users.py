@@ -5,7 +5,6 @@ from typing import Any
 import pytest
 
 from bot.adapters.slack.inbound.clicks import (
-    OWN_CHANGE,
     Click,
     explain_refusal,
     find_origin_problem,
@@ -25,6 +24,7 @@ from bot.adapters.slack.views.card_context import CardContext
 from bot.adapters.slack.views.change_card import APPROVE, DENY
 from bot.core.change.approval import ChangeRecord, ChangeState, Declined
 from bot.core.change.approvers import Approver
+from bot.core.change.policy import Refusal
 from tests.fakes.approval import change
 from tests.fakes.clock import START
 
@@ -155,21 +155,21 @@ def test_the_same_click_has_the_same_key_and_another_has_not() -> None:
 
 
 @pytest.mark.parametrize(
-    ("reason", "action", "fields", "said"),
+    ("kind", "action", "fields", "said"),
     [
-        ("alice is not in the access policy", APPROVE, {}, ("May approve: 1 of net-oncall within 30 min.",)),
-        ("eve is not in net-oncall: approvers are alice, bob", APPROVE, {}, ()),
-        ("alice asked for it: bob (1 of net-oncall within 30 min)", APPROVE, {}, ()),
-        ("it was approved already", APPROVE, {"state": ChangeState.APPROVED}, ()),
-        ("alice is not in the access policy", DENY, {}, ()),
+        (Refusal.OTHER, APPROVE, {}, ("May approve: 1 of net-oncall within 30 min.",)),
+        (Refusal.NOT_APPROVER, APPROVE, {}, ()),
+        (Refusal.OWN_CHANGE, APPROVE, {}, ()),
+        (Refusal.OTHER, APPROVE, {"state": ChangeState.APPROVED}, ()),
+        (Refusal.OTHER, DENY, {}, ()),
     ],
 )
 def test_a_refusal_names_who_may_approve_once_and_only_while_it_matters(
-    reason: str, action: str, fields: dict[str, Any], said: tuple[str, ...]
+    kind: Refusal, action: str, fields: dict[str, Any], said: tuple[str, ...]
 ) -> None:
     values: dict[str, Any] = {"approval": "1 of net-oncall within 30 min", **fields}
     made = change()
-    declined = Declined(ChangeRecord(change=made, digest=made.digest, **values), reason)
+    declined = Declined(ChangeRecord(change=made, digest=made.digest, **values), "any text", kind=kind)
     assert name_approvers(declined, action) == said
 
 
@@ -194,6 +194,8 @@ def test_whoever_asked_hears_who_may_approve_and_can_remind_them(
     asker: str, people: int, asked: tuple[Approver, ...], said: str
 ) -> None:
     record = ChangeRecord(change=change(), digest="", asker=asker, people=people, groups=("net-oncall",))
-    told = explain_refusal(Declined(record, f"alice {OWN_CHANGE}: bob"), APPROVE, CardContext(START, asked), "token")
+    told = explain_refusal(
+        Declined(record, "any text", kind=Refusal.OWN_CHANGE), APPROVE, CardContext(START, asked), "token"
+    )
     assert told.text == said
     assert ("change.remind" in str(told.blocks)) == bool(asked)

@@ -24,7 +24,7 @@ from bot.core.change.approval import (
     Transitioned,
 )
 from bot.core.change.change import Change
-from bot.core.change.policy import ApproverGroup, Policy, PolicyRule, RuleApproval
+from bot.core.change.policy import ApproverGroup, Policy, PolicyRule, Refusal, RuleApproval
 from bot.core.hosts.host import Host
 from bot.core.hosts.window import TimeWindow
 from bot.core.people import Standing
@@ -253,8 +253,10 @@ def test_nobody_approves_their_own_change_whichever_account_they_asked_from(
     requester: str, asker: str, voter: Standing
 ) -> None:
     record = proposed(change(requester=requester), asker=asker)
-    said = declined(approval.approve_change(record, voter, ground()))
-    assert "alice requested this change, so somebody else must approve it: " in said
+    decision = approval.approve_change(record, voter, ground())
+    assert isinstance(decision, Declined)
+    assert decision.kind is Refusal.OWN_CHANGE
+    said = decision.reason
     who = said.split(": ", 1)[1].split(" (", maxsplit=1)[0].split(", ")
     assert "bob" in who
     assert "alice" not in who
@@ -286,6 +288,14 @@ def test_self_approval_reaches_as_far_as_the_policy_says_and_is_marked(
         assert [vote.self_approval for vote in moved(decision).votes] == [True]
         assert decision.events[0].data["self_approval"] is True
         assert moved(decision).voters == "alice (own change)"
+
+
+def test_a_refusal_says_that_the_voter_is_not_an_approver() -> None:
+    decision = approval.approve_change(
+        proposed(change(requester="alice"), asker=f"slack:{ALICE}"), slack(DAVE), ground()
+    )
+    assert isinstance(decision, Declined)
+    assert decision.kind is Refusal.NOT_APPROVER
 
 
 def test_one_own_vote_is_one_vote_and_not_two() -> None:
@@ -379,7 +389,7 @@ def test_a_stored_change_that_is_not_the_approved_one_is_refused() -> None:
 
 def test_one_denial_ends_an_approved_change() -> None:
     record = moved(approval.deny_change(approved(), slack(BOB), "not during the release", ground()))
-    assert (record.state, record.reason) == (ChangeState.DENIED, "denied by bob: not during the release")
+    assert (record.state, record.denied_by, record.denial) == (ChangeState.DENIED, "bob", "not during the release")
 
 
 def test_a_denial_counts_until_something_is_sent() -> None:

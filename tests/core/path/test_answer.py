@@ -1,37 +1,47 @@
-"""After a change, the answer says what has become of the path."""
+"""Tests how the summary of a path is laid out, and reworded after a change."""
 
 import pytest
 
-from bot.core.path.answer import PathReport, PathStatus, describe_new_answer, split_summary
+from bot.core.path.answer import PathReport, describe_new_answer, split_summary
+from bot.core.path.question import PathQuestion
+from bot.core.path.verdict import Tried, judge_path
 
 
-@pytest.mark.parametrize(
-    ("summary", "said"),
-    [
-        ("web-1 reaches db-1:80, 6 of 6 attempts, 2 ms", "web-1 reaches db-1:80 now, 6 of 6 attempts, 2 ms"),
-        ("web-1 cannot reach db-1:80: gw-1 has no route", "web-1 still cannot reach db-1:80: gw-1 has no route"),
-        ("it is unknown whether web-1 reaches db-1:80", "it is unknown whether web-1 reaches db-1:80 now"),
-        ("3 of 6 connections from web-1 to db-1:80 fail", "3 of 6 connections from web-1 to db-1:80 fail"),
-    ],
-)
-def test_the_new_answer_is_told_as_news(summary: str, said: str) -> None:
-    assert describe_new_answer(build_report(summary)) == said
-
-
-def build_report(summary: str, status: PathStatus = PathStatus.OK) -> PathReport:
+def build_report(*outcomes: str) -> PathReport:
+    question = PathQuestion(host="web-1", destination="db-1", port=80)
+    verdict = judge_path(question, [Tried(outcome, 2) for outcome in outcomes], (), arrives=True)
     return PathReport(
-        run="r1", started="", seconds=1, from_="web-1", to="db-1:80", protocol="tcp", status=status, summary=summary
-    )
+        run="r1", started="", seconds=1, from_=question.begin, to=question.end, protocol="tcp", status=verdict.status,
+        summary=verdict.summary, parts=verdict.parts,
+    )  # fmt: skip
 
 
 @pytest.mark.parametrize(
-    ("status", "summary", "told"),
+    ("outcomes", "expected"),
     [
-        ("ok", "web-1 reaches db-1:80, 6 of 6 attempts, 2 ms", ("web-1 reaches db-1:80", "6 of 6 attempts, 2 ms.")),
-        ("ok", "web-1 reaches db-1:80: it connects, 2 ms", ("web-1 reaches db-1:80", "It connects, 2 ms.")),
-        ("broken", "web-1 cannot reach db-1:80: it is refused", ("web-1 cannot reach db-1:80", "It is refused.")),
-        ("unknown", "it is unknown whether web-1 reaches db-1:80", ("It is unknown whether web-1 reaches db-1:80", "")),
+        (["answered"], "web-1 reaches db-1:80 now, 1 of 1 attempts, 2 ms"),
+        (["refused"], "web-1 still cannot reach db-1:80: it is refused"),
+        ([], "it is unknown whether web-1 reaches db-1:80 now"),
+        (["answered", "silent"], "1 of 2 connections from web-1 to db-1:80 fail: nothing answers"),
     ],
 )
-def test_the_answer_is_a_heading_and_a_reason(status: str, summary: str, told: tuple[str, str]) -> None:
-    assert split_summary(build_report(summary, PathStatus(status))) == told
+def test_the_summary_after_a_change_refers_to_the_earlier_result(outcomes: list[str], expected: str) -> None:
+    assert describe_new_answer(build_report(*outcomes)) == expected
+
+
+@pytest.mark.parametrize(
+    ("outcomes", "expected"),
+    [
+        (["answered"], ("web-1 reaches db-1:80", "1 of 1 attempts, 2 ms.")),
+        (["connected"], ("web-1 reaches db-1:80", "It connects, 1 of 1 attempts, 2 ms.")),
+        (["refused"], ("web-1 cannot reach db-1:80", "It is refused.")),
+        ([], ("It is unknown whether web-1 reaches db-1:80", "")),
+    ],
+)
+def test_the_summary_splits_into_a_heading_and_a_detail(outcomes: list[str], expected: tuple[str, str]) -> None:
+    assert split_summary(build_report(*outcomes)) == expected
+
+
+def test_a_report_without_parts_is_shown_whole() -> None:
+    report = build_report("refused").model_copy(update={"parts": None})
+    assert (split_summary(report), describe_new_answer(report)) == ((report.summary, ""), report.summary)

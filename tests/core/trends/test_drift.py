@@ -61,6 +61,19 @@ def test_what_the_action_set_is_known_under_the_settings_own_key(netns: str, key
     assert (deed.host, deed.requester) == (record.change.host, "dave")
 
 
+@pytest.mark.parametrize(
+    "stored", [{"about": "any text"}, {"about": f"{KEY} in web/shop", "namespace": ""}], ids=["reworded", "0.2.0"]
+)
+def test_the_namespace_comes_from_its_field_or_from_the_text_of_an_older_release(stored: dict[str, str]) -> None:
+    record = done("2")
+    *others, read = record.change.plan.verify
+    plan = record.change.plan.model_copy(update={"verify": (*others, read.model_copy(update=stored))})
+    (found,) = list_applied_settings(
+        [record.model_copy(update={"change": record.change.model_copy(update={"plan": plan})})]
+    )
+    assert (found.key, found.value) == (f"web/shop {KEY}", "4096")
+
+
 def test_a_revert_is_netdiags_too() -> None:
     record = done("host")
     back = inverse_change(record.change, "c9", "n", "bob", "v")

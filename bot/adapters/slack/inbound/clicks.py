@@ -25,6 +25,7 @@ from bot.adapters.slack.views.card_context import CardContext
 from bot.adapters.slack.views.change_card import APPROVE, DENY, REVERT
 from bot.core.audit import AuditEvent
 from bot.core.change.approval import ChangeState, Declined
+from bot.core.change.policy import Refusal
 from bot.core.errors import RequestError
 from bot.core.people import Standing
 from bot.core.text import sanitize_text
@@ -116,22 +117,18 @@ def find_origin_problem(click: Click, card: CardReceipt | None, team: str, app: 
 def name_approvers(declined: Declined, action: str) -> tuple[str, ...]:
     """Name who may approve the change, where that still matters and the reason does not say it already."""
     record = declined.record
-    told = record.approval in declined.reason or "approvers are" in declined.reason
+    named = declined.kind in (Refusal.OWN_CHANGE, Refusal.NOT_APPROVER)
     return (
         ()
-        if told or action != APPROVE or record.state is not ChangeState.PENDING
+        if named or action != APPROVE or record.state is not ChangeState.PENDING
         else (f"May approve: {record.approval}.",)
     )
 
 
-OWN_CHANGE = "requested this change, so somebody else must approve it"
-"""What the policy says to the asker, whatever the names."""
-
-
 def explain_refusal(declined: Declined, action: str, around: CardContext, token: str) -> Message:
-    """Say why a decision does not count. Whoever asked for the change hears who may approve it instead."""
+    """Say why a decision does not count. The requester is shown who may approve instead."""
     record = declined.record
-    if OWN_CHANGE in declined.reason:
+    if declined.kind is Refusal.OWN_CHANGE:
         names = [one.name for one in around.asked] or [f"somebody else of {' or '.join(record.groups)}"]
         word = "and" if record.people - len(record.votes) >= len(names) else "or"
         others = join_names(names, word)

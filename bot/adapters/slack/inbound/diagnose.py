@@ -24,7 +24,7 @@ from bot.adapters.slack.outbound.reply_to import (
     send_answer,
 )
 from bot.adapters.slack.outbound.throttle import Edit, EditThrottle, Sleep
-from bot.adapters.slack.outbound.users import find_channel_problem
+from bot.adapters.slack.outbound.users import check_channel
 from bot.adapters.slack.receipts import RunThread, keep_evidence
 from bot.adapters.slack.views import pods as pods_table
 from bot.adapters.slack.views import report as render
@@ -92,17 +92,13 @@ class DiagnosisCommands:
         """Read the hosts and post the report. The requester always gets an answer, also after an error."""
         where, command = from_body(job.body)
         typed = command.typed(self._name)
-        fault = await excuse_delay(self._api, where, find_channel_problem(self._api, where.channel))
-        if fault:
-            known = next((name for name in CANNOT_POST if fault.endswith(f": {name}")), "")
-            refused = any(fault.endswith(f": {code}") for code in TOKEN_REFUSED)
-            message = (
-                short_answer("I cannot answer: Slack refuses my token.", ASK_OPERATOR)
-                if refused
-                else cannot_post_answer(known)
-                if known
-                else explain_channel_problem(fault)
-            )
+        if problem := await excuse_delay(self._api, where, check_channel(self._api, where.channel)):
+            if problem.code in TOKEN_REFUSED:
+                message = short_answer("I cannot answer: Slack refuses my token.", ASK_OPERATOR)
+            elif problem.code in CANNOT_POST:
+                message = cannot_post_answer(problem.code)
+            else:
+                message = explain_channel_problem(problem.text, problem.code)
             await send_answer(self._api, where, message, key=f"no:{job.key}")
             return
         flight = _ActiveRun()

@@ -19,7 +19,7 @@ from bot.adapters.slack.outbound.reply_to import (
     from_body,
     send_answer,
 )
-from bot.adapters.slack.outbound.users import find_channel_problem
+from bot.adapters.slack.outbound.users import check_channel
 from bot.adapters.slack.receipts import CardReceipt, RunThread
 from bot.adapters.slack.views.answers import Catalog
 from bot.adapters.slack.views.approver_notice import link_to_card
@@ -59,9 +59,8 @@ class WishCommands:
         if not is_whole_wish(command):
             await send_answer(self.api, where, form.ask_for_rest(command), key=f"wish:{job.key}")
             return
-        fault = await excuse_delay(self.api, where, find_channel_problem(self.api, where.channel))
-        if fault:
-            await self._refuse(job, where, command, explain_channel_problem(fault).text)
+        if problem := await excuse_delay(self.api, where, check_channel(self.api, where.channel)):
+            await self._refuse(job, where, command, explain_channel_problem(problem.text, problem.code).text)
             return
         run = ""
 

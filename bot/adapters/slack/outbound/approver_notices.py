@@ -34,6 +34,7 @@ from bot.adapters.slack.views.card_context import CardContext
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.approvers import Approver
 from bot.core.change.notices import Notice, NoticeState, NoticeStep, is_taken, is_waiting, list_alike, list_asked
+from bot.engine.change.kill_switch import read_halt
 from bot.engine.change.notices import REFUSED, NoticeService
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import Journal, JournalDown
@@ -72,18 +73,17 @@ class ApproverNotices:
 
     async def __call__(self, record: ChangeRecord) -> CardContext:
         """What the card of a change shows beside it. When the card is posted, this decides who is called on it."""
-        now, halted, change = self.clock.now(), await self.journal.halted(), record.change.id
+        now, halt, change = self.clock.now(), await read_halt(self.journal), record.change.id
         if not is_waiting(record, now):
-            return CardContext(now, halted=halted)
+            return CardContext(now, halted=halt.reason, switch=halt.switch)
         card = await CardReceipt.of(self.journal, change)
         state = await self.service.advance(record, on_card=card is None or not card.ts)
         if change not in self._open:
             await self._follow(self._open | {change})
         asked = tuple(Approver(one.name, _pick_mention(one)) for one in list_asked(record, state))
         taken = state.taken_by if is_taken(record, state) else ""
-        return CardContext(
-            now, asked or self.service.list_approvers(record), halted, taken, taken_name=self.service.name(taken)
-        )
+        asked = asked or self.service.list_approvers(record)
+        return CardContext(now, asked, halt.reason, taken, taken_name=self.service.name(taken), switch=halt.switch)
 
     async def find_link(self, change: str) -> str:
         """The address of a change's card, or "" if Slack does not have one."""
@@ -146,7 +146,7 @@ class ApproverNotices:
             self.clock.now(),
             link=link_to_card(self.api.me.url, card),
             token=card.token,
-            halted=await self.journal.halted(),
+            halted=(await read_halt(self.journal)).brief,
             asked_by=self.service.name(record.asker),
             taken_by=self.service.name(state.taken_by),
             alike=len(alike),

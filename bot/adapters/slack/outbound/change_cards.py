@@ -49,6 +49,7 @@ from bot.adapters.slack.views.next_step import Deciders
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect, is_under_way
 from bot.core.change.sequence import list_lasting
 from bot.core.report.report import Finding
+from bot.engine.change.kill_switch import read_halt
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import Journal, JournalDown
 from bot.engine.right_of_way import LONGEST, give_way, go_first
@@ -133,7 +134,8 @@ class ChangeCards:
         if self.context is not None:
             around = await self.context(record)
         else:
-            around = CardContext(self.clock.now(), halted=await self.journal.halted())
+            halt = await read_halt(self.journal)
+            around = CardContext(self.clock.now(), halted=halt.reason, switch=halt.switch)
         if record.replaced_by:
             newer = await CardReceipt.of(self.journal, record.replaced_by)
             return replace(around, newer=link_to_card(self.api.me.url, newer) if newer else "")

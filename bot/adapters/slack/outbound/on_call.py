@@ -16,7 +16,7 @@ class SlackUsergroups:
         try:
             answer = await self._api.client.usergroups_users_list(usergroup=source)
         except CALL_ERRORS as error:
-            return OnCallUnknown(f"Slack refused: {error_code(error)}")
+            return OnCallUnknown(f"Slack refused: {error_code(error)}", error_code(error))
         users = answer.get("users")
         if not isinstance(users, list):
             return OnCallUnknown("Slack did not say who is in it")

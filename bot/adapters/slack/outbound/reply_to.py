@@ -10,7 +10,7 @@ import structlog
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.errors import CALL_ERRORS, CANNOT_POST, error_code
 from bot.adapters.slack.outbound.api import SlackApi
-from bot.adapters.slack.outbound.users import NOT_LOOKED_UP, find_channel_problem
+from bot.adapters.slack.outbound.users import SHARED, find_channel_problem
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import Message
 from bot.core.people import Actor
@@ -89,9 +89,9 @@ async def excuse_delay(api: SlackApi, where: RequestOrigin, work: Coroutine[None
         raise group.exceptions[0] from None
 
 
-def explain_channel_problem(fault: str) -> Message:
-    """Say why the bot does not answer in a channel."""
-    if fault.startswith(NOT_LOOKED_UP):
+def explain_channel_problem(fault: str, code: str = SHARED) -> Message:
+    """Say why the bot does not answer in a channel. The arguments are the fields of a `ChannelProblem`."""
+    if code != SHARED:
         return short_answer(f"I cannot answer now: {fault}.", "Ask again later.")
     return short_answer(f"I do not answer here: {fault}.", "Ask in another channel.")
 

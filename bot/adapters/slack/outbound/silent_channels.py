@@ -12,7 +12,7 @@ import structlog
 
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.outbound.api import SlackApi
-from bot.adapters.slack.outbound.users import find_sharing_problem
+from bot.adapters.slack.outbound.users import SHARED, check_sharing
 from bot.adapters.slack.views.blocks import Message, fallback_text, rich_text_block, text_line, text_run
 from bot.engine.ports.store import Journal, JournalDown
 
@@ -26,7 +26,7 @@ REASONS: Mapping[str, tuple[str, str]] = {
     "not_in_channel": ("does not have me in it", "Type /invite @netdiag there."),
     "channel_not_found": ("is gone, or private without me", "Type /invite @netdiag there, or set another channel."),
     "restricted_action": ("does not let me post", "Allow it in the channel's settings, or set another channel."),
-    "shared": ("is shared with another organisation", "Set a channel of your own people only."),
+    SHARED: ("is shared with another organisation", "Set a channel of your own people only."),
 }
 """Troubles that last until somebody does something. All others pass, and the message is sent later."""
 ONLY_POSTING_TELLS = "restricted_action"
@@ -51,7 +51,7 @@ class SilentChannels:
     count: Callable[[str], None] = lambda _reason: None
 
     async def report(self, channel: str, fault: str) -> None:
-        """Tell the owners once that nobody gets their results, if that will last."""
+        """Notify the owners once if the error is permanent. `fault` is an error code."""
         reason = next((word for word in REASONS if word in fault), "")
         if not reason:
             return
@@ -126,4 +126,5 @@ def _judge_channel(channel: Mapping[str, Any]) -> str:
         return "is_archived"
     if not (channel.get("is_member") or channel.get("is_im")):
         return "not_in_channel"
-    return "shared" if "is shared" in find_sharing_problem(channel) else ""
+    problem = check_sharing(channel)
+    return SHARED if problem and problem.code == SHARED else ""

@@ -20,7 +20,7 @@ from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.posts import KeyedMessages
 from bot.adapters.slack.outbound.silent_channels import SilentChannels
 from bot.adapters.slack.outbound.throttle import EDIT_INTERVAL
-from bot.adapters.slack.outbound.users import find_channel_problem
+from bot.adapters.slack.outbound.users import check_channel
 from bot.adapters.slack.receipts import SILENCEABLE, MessageReceipt, ParentMessage, RunThread, keep_evidence
 from bot.adapters.slack.views import digest as words
 from bot.adapters.slack.views.answers import short_answer
@@ -242,10 +242,9 @@ class SlackSweepMessages:
             return None
         try:
             async with asyncio.timeout(patience):
-                fault = await find_channel_problem(self.api, channel)
-                if fault:
-                    log.error("slack.herald.refused", channel=channel, key=key, fault=fault)
-                    await self.silent.report(channel, fault)
+                if problem := await check_channel(self.api, channel):
+                    log.error("slack.herald.refused", channel=channel, key=key, fault=problem.text)
+                    await self.silent.report(channel, problem.code)
                     return None
                 done = await act()
                 with suppress(JournalDown):  # it is posted all the same

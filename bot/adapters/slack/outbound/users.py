@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from typing import Any
 
 from slack_sdk.errors import SlackApiError
@@ -29,6 +30,8 @@ MAY_BE_TRUE_OF_OTHERS: Mapping[str, str] = {
 }
 """Flags that users.info returns only where they apply. Slack documents that a missing flag means no."""
 NOT_LOOKED_UP = "the channel could not be looked up"
+SHARED, INCOMPLETE = "shared", "incomplete_answer"
+"""netdiag's own error codes: the channel is shared with another organisation; Slack's answer lacks a field."""
 SLACKBOT = "USLACKBOT"
 """Slack's own bot, for which `is_bot` is false."""
 
@@ -39,19 +42,26 @@ def find_user_problem(user: Mapping[str, Any], team: str, wanted: str, organisat
     `team` is the workspace, or the organisation if the bot is installed for all of it.
     """
     if user.get("id") != wanted:
-        return "could not be looked up: Slack answered for somebody else"
+        return _find_gap(user, wanted)
     if team and team == organisation:
         if not is_colleague(user, organisation):
             return "belongs to another organisation"
     elif user.get("team_id") != team and team not in list_workspaces(user, organisation):
         return "belongs to another workspace"
-    unsaid = [name for name in MUST_BE_FALSE if not isinstance(user.get(name), bool)]
-    if unsaid:
-        return f"could not be looked up: Slack did not say {', '.join(unsaid)}"
+    if gap := _find_gap(user, wanted):
+        return gap
     set_ = [words for name, words in MUST_BE_FALSE.items() if user[name]]
     set_ += [words for name, words in MAY_BE_TRUE_OF_OTHERS.items() if user.get(name, False) is not False]
     set_ += ["is a bot"] * (wanted == SLACKBOT)
     return set_[0] if set_ else ""
+
+
+def _find_gap(user: Mapping[str, Any], wanted: str) -> str:
+    """Why an answer of users.info is unusable, or ""."""
+    if user.get("id") != wanted:
+        return "could not be looked up: Slack answered for somebody else"
+    missing = [name for name in MUST_BE_FALSE if not isinstance(user.get(name), bool)]
+    return f"could not be looked up: Slack did not say {', '.join(missing)}" if missing else ""
 
 
 def is_colleague(user: Mapping[str, Any], organisation: str) -> bool:
@@ -100,14 +110,14 @@ class SlackDirectory:
             actor = Actor("slack", f"{team}:{user}", sanitize_text(str(person.get("name") or user), 80))
             wrong = find_user_problem(person, me.team, user, me.organisation)
             if wrong:
-                return Standing(actor, wrong)
+                return Standing(actor, wrong, lookup_error=INCOMPLETE if wrong == _find_gap(person, user) else "")
             # A token of the whole organisation has to name the workspace of a group.
             teams = list_workspaces(person, me.organisation) if me.team == me.organisation else ("",)
             return Standing(actor, "", await self._find_usergroups(user, teams))
         except CALL_ERRORS as error:
-            return Standing(actor, fault=f"could not be looked up: {error_code(error)}")
+            return Standing(actor, fault=f"could not be looked up: {error_code(error)}", lookup_error=error_code(error))
         except (LookupError, ConfigError) as error:
-            return Standing(actor, fault=f"could not be looked up: {error.args[0]}")
+            return Standing(actor, fault=f"could not be looked up: {error.args[0]}", lookup_error=INCOMPLETE)
 
     async def _find_usergroups(self, user: str, teams: Sequence[str]) -> frozenset[str]:
         return frozenset(
@@ -130,26 +140,46 @@ class SlackDirectory:
         return False
 
 
-async def find_channel_problem(api: SlackApi, channel: str) -> str:
-    """Return why the bot must not post or accept decisions in this channel, or "".
+@dataclass(frozen=True, slots=True)
+class ChannelProblem:
+    """Why the bot must not post in a channel. `code` is `SHARED`, `INCOMPLETE` or Slack's error code."""
+
+    code: str
+    text: str
+
+
+async def check_channel(api: SlackApi, channel: str) -> ChannelProblem | None:
+    """Return why the bot must not post or accept decisions in this channel, or None.
 
     That is the case if people of another organisation can read it, or if Slack does not say so clearly.
     """
     try:
         answer = await api.client.conversations_info(channel=channel)
     except CALL_ERRORS as error:
-        return f"{NOT_LOOKED_UP}: {error_code(error)}"
+        return ChannelProblem(error_code(error), f"{NOT_LOOKED_UP}: {error_code(error)}")
     found = answer.get("channel")
-    return find_sharing_problem(found if isinstance(found, Mapping) else {})
+    return check_sharing(found if isinstance(found, Mapping) else {})
+
+
+def check_sharing(channel: Mapping[str, Any]) -> ChannelProblem | None:
+    """Return why the channel counts as shared with another organisation, or None. A missing flag counts as shared."""
+    if channel.get("is_im") is True and channel.get("is_ext_shared", False) is False:
+        return None
+    for name in ("is_ext_shared", "is_pending_ext_shared"):
+        if not isinstance(channel.get(name), bool):
+            return ChannelProblem(INCOMPLETE, f"{NOT_LOOKED_UP}: Slack did not say {name}")
+        if channel[name]:
+            return ChannelProblem(SHARED, "this channel is shared with another organisation")
+    return None
+
+
+async def find_channel_problem(api: SlackApi, channel: str) -> str:
+    """The text of `check_channel`, or ""."""
+    problem = await check_channel(api, channel)
+    return problem.text if problem else ""
 
 
 def find_sharing_problem(channel: Mapping[str, Any]) -> str:
-    """Return why the channel counts as shared with another organisation, or "". A missing flag counts as shared."""
-    if channel.get("is_im") is True and channel.get("is_ext_shared", False) is False:
-        return ""
-    for name in ("is_ext_shared", "is_pending_ext_shared"):
-        if not isinstance(channel.get(name), bool):
-            return f"{NOT_LOOKED_UP}: Slack did not say {name}"
-        if channel[name]:
-            return "this channel is shared with another organisation"
-    return ""
+    """The text of `check_sharing`, or ""."""
+    problem = check_sharing(channel)
+    return problem.text if problem else ""

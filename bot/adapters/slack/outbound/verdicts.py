@@ -22,6 +22,7 @@ from bot.core.report.report import Report
 from bot.core.report.verdict import Place, Verdict, VerdictCause, find_absent, name_harm
 from bot.core.text import format_first_names
 from bot.core.timestamps import format_timestamp, parse_timestamp
+from bot.engine.change.kill_switch import read_halt
 from bot.engine.message_quota import HOUR
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import Journal
@@ -257,7 +258,7 @@ class VerdictMessages:
         waiting = [record for record in records if record.state is ChangeState.PENDING and not is_over(record, now)]
         find = self.find_deciders
         asked = {record.change.id: await find(record) for record in waiting} if find else {}
-        message = add_outcomes(parent, records, now, await self.journal.halted(), asked)
+        message = add_outcomes(parent, records, now, (await read_halt(self.journal)).brief, asked)
         if message is None:
             return
         message = split_into_messages(message.text, message.blocks)[0]

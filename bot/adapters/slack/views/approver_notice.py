@@ -20,7 +20,6 @@ from bot.adapters.slack.views.blocks import (
     time_of_day,
 )
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
-from bot.core.change.kill_switch import drop_time
 from bot.core.change.notices import Notice, NoticeState, NoticeStep, is_taken, is_waiting, list_asked
 from bot.core.change.sequence import whole_risk
 from bot.core.change.wording import describe_steps, format_step, name_hosts, spell_reversible
@@ -90,12 +89,13 @@ def _build_rest(scene: NoticeScene, reader: str, buttons: Sequence[Element]) -> 
     """What a notice says when nobody has to do anything. None if somebody has."""
     record, host = scene.record, scene.record.change.host
     if not is_waiting(record, scene.now):
-        end, more = describe_end(record, reader), _describe_alike(scene)
-        return _build_message(end.removesuffix(" Nothing to do."), more) if more else _build_message(end)
+        more = _describe_alike(scene)
+        end = describe_end(record, reader, more_waiting=bool(more))
+        return _build_message(end, more) if more else _build_message(end)
     if scene.halted:
         return _build_message(
             shorten_heading(f"{_name_kind(record, 'the').capitalize()} on {host} is on hold.", host),
-            f"All changes are stopped: {drop_time(scene.halted)}.",
+            f"All changes are stopped: {scene.halted}.",
             (),
             buttons,
         )
@@ -105,19 +105,21 @@ def _build_rest(scene: NoticeScene, reader: str, buttons: Sequence[Element]) -> 
     return None
 
 
-def describe_end(record: ChangeRecord, reader: str = "") -> str:
-    """What became of a change, for those who were asked to approve it. The reader is "You"."""
+def describe_end(record: ChangeRecord, reader: str = "", *, more_waiting: bool = False) -> str:
+    """The outcome of a change, for its approvers. The reader is "You". `more_waiting`: similar changes still wait."""
+    idle = "" if more_waiting else "Nothing to do."
     host = shorten_heading(record.change.host, record.change.host)
     fix = f"{format_step(record.change) or _name_kind(record, 'the')} on {host}"
     if record.state is ChangeState.DENIED:
-        return f"{'You' if record.denied_by == reader else record.denied_by} denied {fix}. Nothing to do."
+        return f"{'You' if record.denied_by == reader else record.denied_by} denied {fix}. {idle}".rstrip()
     if record.state is ChangeState.REPLACED:
-        return f"A newer fix replaced {fix.replace('the fix', 'the one')}."
+        older = _name_kind(record, "the") if record.change.reverts else "the one"
+        return f"A newer fix replaced {format_step(record.change) or older} on {host}."
     voters = ["You" if vote.person == reader else vote.person for vote in record.votes]
     if len(voters) >= record.people:
         ended = _EFFECTS[record.effect] if record.state is ChangeState.DONE else _ENDS.get(record.state, "")
         names = join_names(sorted(voters, key="You".__ne__), "and")
-        return f"{names} approved {fix}. {ended or 'Nothing to do.'}"
+        return f"{names} approved {fix}. {ended or idle}".rstrip()
     return f"{'Not enough people' if voters else 'Nobody'} approved {fix} in time. Nothing was changed."
 
 

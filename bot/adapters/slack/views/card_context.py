@@ -5,6 +5,7 @@ from datetime import datetime
 
 from bot.core.change.approvers import Approver
 from bot.core.change.change import Change
+from bot.core.change.kill_switch import KillSwitch
 from bot.core.report.report import Finding
 
 
@@ -31,3 +32,5 @@ class CardContext:
     """The address of the card that replaced this one."""
     stays_in_part: bool = False
     """Whether a step of it is still in force after it was undone, because that step has no undo."""
+    switch: KillSwitch | None = None
+    """The kill switch behind `halted`. None if changes are allowed, or if a halt file stops them."""

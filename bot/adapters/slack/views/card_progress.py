@@ -4,7 +4,6 @@
 have fewer texts, say less.
 """
 
-import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -30,9 +29,6 @@ from bot.core.change.wording import UNFINISHED, describe_gain, describe_keeping,
 from bot.core.durations import format_exact_duration
 from bot.core.text import format_count
 from bot.core.timestamps import parse_timestamp
-
-_KILL_SWITCH = re.compile(r"(?P<why>.*) \((?P<by>[^()]*), (?P<at>[-0-9T:]+Z)\)")
-"""The reason as `KillSwitch.words` writes it. A file that stops changes says only why."""
 
 Value = str | Element
 """What a placeholder stands for: text, or an element that Slack renders, such as a time."""
@@ -334,7 +330,7 @@ def format_voters(record: ChangeRecord) -> str:
 def _collect_values(record: ChangeRecord, around: CardContext) -> dict[str, Value]:
     change, then, finding = record.change, around.next_step, around.finding
     pending = record.state is ChangeState.PENDING
-    switch = _KILL_SWITCH.fullmatch(around.halted)
+    switch = around.switch
     life = parse_timestamp(change.expires) - parse_timestamp(change.created)
     values: dict[str, Any] = {
         "host": change.host.strip() or "the host",
@@ -351,16 +347,16 @@ def _collect_values(record: ChangeRecord, around: CardContext) -> dict[str, Valu
         "note": record.effect_note,
         "restored": "" if around.stays_in_part else "as it was before",  # the reason says what stays
         "outcome": record.effect_note[:1].upper() + record.effect_note[1:],
-        "halted": switch["why"] if switch else "",
-        "stopper": switch["by"] if switch else "",
-        "stopped": clock_time(switch["at"], around.now) if switch else "",
+        "halted": switch.why if switch else "",
+        "stopper": switch.by if switch else "",
+        "stopped": clock_time(switch.at, around.now) if switch else "",
         "halt_file": "" if switch else around.halted,
         "after_hold": "Approve comes back here when changes go on" if pending else "it runs when changes go on",
-        "next_title": f"{format_step(then)}, {read_title(then)}".removeprefix(", ") if then else "",
+        "next_title": ", ".join(filter(None, (format_step(then), read_title(then)))) if then else "",
         "next_step": format_step(then) if then else "",
         "unfinished": dict(record.measures).get(UNFINISHED, ""),
         "denier": record.denied_by or "somebody",
-        "denial": record.reason.partition(f"denied by {record.denied_by}: ")[2],
+        "denial": record.denial,
         "lifetime": _spell_duration(int(life.total_seconds())),
         "created": clock_time(change.created, around.now),
         "expires": clock_time(change.expires, around.now),

@@ -30,7 +30,7 @@ TEXT_LIMIT = 4_000
 
 _SHOWN_OF_PLAN = frozenset(
     "steps precondition inverse verify risk summary impact not_fixed undo lasting lasts title does told keep".split()  # noqa: SIM905
-)
+) | {"bare_summary"}
 _SHOWN_OF_UNDO = frozenset({"summary", "impact", "not_fixed", "risk", "title", "does"})
 _LABELS = {
     "id": "change",

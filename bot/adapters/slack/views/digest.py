@@ -3,7 +3,6 @@
 It has the same parts as the message of a run (`verdict`), and is kept up to date in the same way.
 """
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from zoneinfo import ZoneInfo
 
@@ -55,7 +54,6 @@ SILENCE_ACTION = "silence.open"
 """Action id of the button that opens the silence form. Its value is the digest's key."""
 MAX_ITEMS, MAX_OPEN, MAX_UNKNOWN = 10, 6, 5
 """Maximum number of entries per section of the message. The file has all of them."""
-_ACCOUNT = re.compile(r" by slack:\S+(?=:)")
 _AGED = frozenset({NewsKind.REMIND, NewsKind.WORSE, NewsKind.SETTLED, NewsKind.FLAPPING, NewsKind.BETTER})
 """News about faults that have been there for a while."""
 _NEWS = {
@@ -331,10 +329,10 @@ def _canary_lines(digest: Digest) -> Iterator[str]:
 
 
 def _suppressed_lines(digest: Digest) -> list[str]:
-    """What was not told, and why. An account in a reason is no name that people know."""
+    """The findings that were suppressed, and why."""
     return [
         f"Not told: {format_count(held.count, 'finding')}, at worst {held.worst}, "
-        f"{sanitize_text(_ACCOUNT.sub('', held.why), 250)}."
+        f"{sanitize_text(held.brief or held.why, 250)}."
         for held in digest.held
     ]
 

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from bot.adapters.slack.views.blocks import end_sentence
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.fix_progress import FixProgress, FixStage, first_changes, follow_fix
-from bot.core.change.kill_switch import drop_time
+from bot.core.change.policy import describe_quorum
 from bot.core.change.wording import describe_keeping, describe_steps
 from bot.core.report.verdict import OfferedFix, Place, VerdictCause
 from bot.core.text import sanitize_text
@@ -115,7 +115,7 @@ def find_next_step(cause: VerdictCause, since: Since) -> NextStep:
     active = [step for step in steps if step.stage is not FixStage.CURED]
     waiting = [step for step in active if step.stage is FixStage.WAITS]
     if since.halted and waiting:
-        why = f"All changes are stopped: {sanitize_text(drop_time(since.halted), 200)}."
+        why = f"All changes are stopped: {sanitize_text(since.halted, 200)}."
         return NextStep("The fix is on hold. ", why, "The fix is on hold.")
     if len(waiting) > 1 or (not steps and len(cause.fixes) > 1):
         count = len(waiting) or len(cause.fixes)
@@ -182,7 +182,7 @@ def _ask_for_approval(cause: VerdictCause, step: FixProgress, asked: Mapping[str
     """A step of the fix that waits for approval, and for whose."""
     record = step.record
     missing, deciders = record.people - len(record.votes), asked.get(record.change.id, Deciders())
-    who = _name_deciders(deciders.names, missing) or record.approval
+    who = _name_deciders(deciders.names, missing) or describe_quorum(record.people, record.groups)
     taken = deciders.taken_by
     first = (step.before or (record,))[0].change.id
     card = next((fix.card for fix in cause.fixes if fix.change == first), "")
@@ -234,5 +234,5 @@ def _name_deciders(names: Sequence[str], needed: int) -> str:
 def _waits_for(fix: OfferedFix, taken: str) -> str:
     """Whom a fix waits for. `taken` is the name of who takes care, or ""."""
     where = "" if fix.card else " in the thread"
-    who = fix.approval.partition(" within ")[0] or "approval"
+    who = fix.approval or "approval"
     return f"waits{where}, and {taken} takes care of it." if taken else f"waits{where} for {who}."

@@ -57,12 +57,14 @@ def run_progress_message(
     owner = f" for {name}" if name else f" for {asker}" if asker and not asker.startswith("slack:") else ""
     if step is not None and step.total > 1:
         what = f"all {step.total} hosts" if what == "all" else what.replace(",", ", ")
-    said = f"The answer takes about {format_count(max(1, round(seconds)), 'second')}. It" if seconds else "The answer"
+    progress = f"The answer takes about {format_count(max(1, round(seconds)), 'second')}." if seconds else ""
+    rest = f"{progress} It" if progress else "The answer"
     if step is not None and step.total > 1 and step.done:
-        said = f"{step.done} of {step.total} hosts have answered. The answer"
-    line = text_line("Looking at ", text_run(what, bold=True), f"{owner}. {said} replaces this message.")
+        progress = f"{step.done} of {step.total} hosts have answered."
+        rest = f"{progress} The answer"
+    line = text_line("Looking at ", text_run(what, bold=True), f"{owner}. {rest} replaces this message.")
     buttons = (cancel_button(step.run),) if step else ()
-    text = notification_text(f"Looking at {what}.", said.removesuffix("It").removesuffix("The answer").strip())
+    text = notification_text(f"Looking at {what}.", progress)
     return Message(text, (rich_text_block(line), *buttons))
 
 

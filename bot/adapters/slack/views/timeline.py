@@ -18,7 +18,7 @@ from bot.adapters.slack.views.blocks import (
     text_run,
 )
 from bot.core.text import format_count, sanitize_text
-from bot.core.timeline.events import EventKind, TimelineEvent
+from bot.core.timeline.events import TimelineEvent
 from bot.core.timeline.timeline import Timeline, pick_mark, write_event, write_markdown
 from bot.core.timestamps import format_utc
 
@@ -28,7 +28,6 @@ MAX_LINE = 220
 NEAR = timedelta(days=400)
 _UTC_TIME = re.compile(r"(\d{4}-\d\d-\d\d )?(\d\d:\d\d) UTC")
 """A time as `format_utc` writes it, without its date on the last day of the timeline."""
-_CHANGE_ID = re.compile(r" \(change c[0-9a-f]+\)")
 
 
 def build_timeline_message(timeline: Timeline) -> Message:
@@ -72,21 +71,13 @@ def _name_hosts(timeline: Timeline) -> str:
 def _event_line(event: TimelineEvent, timeline: Timeline) -> Element:
     """`15:44 ✖ shop drops about 500 connections a second`."""
     mark = pick_mark(event)
-    said = _text_runs(write_event(replace(event, text=_shorten(event))), timeline, bold=bool(mark))
+    said = _text_runs(write_event(replace(event, text=event.brief or event.text)), timeline, bold=bool(mark))
     return text_line(_local_time(event.at, timeline), f" {mark}{' ' * bool(mark)}", *said)
 
 
-def _shorten(event: TimelineEvent) -> str:
-    """The event without the ids of findings: what they do to users is told beside it."""
-    if event.kind is not EventKind.DIAGNOSIS or len(event.hosts) != 1:
-        return event.text
-    who, colon, found = event.text.rpartition(": ")
-    return f"{who}{colon}{found.partition(', ')[0]}"
-
-
 def _text_runs(text: str, timeline: Timeline, *, bold: bool = False) -> Iterator[Element]:
-    """A text with its times in the reader's zone, and without the ids of changes."""
-    said, at = sanitize_text(_CHANGE_ID.sub("", text), MAX_LINE), 0
+    """A text with its times in the reader's time zone."""
+    said, at = sanitize_text(text, MAX_LINE), 0
     for time in _UTC_TIME.finditer(said):
         moment = _read_time(time, timeline)
         if moment is None:

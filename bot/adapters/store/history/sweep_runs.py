@@ -13,6 +13,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from bot.adapters.store import rows
 from bot.adapters.store.history.rows import escape_text, format_row, upsert_rows
 from bot.adapters.store.history.tables import fires
+from bot.core.change.legacy_text import read_suppression
 from bot.core.sweep.digest import LONG_PARTS, Digest
 from bot.core.sweep.run import ACTIVE_PHASES, RunPhase, SweepRun, resolve_claim
 
@@ -131,6 +132,13 @@ def parse_short_digest(packed: bytes) -> Digest:
     return Digest.model_validate_json(start[: found.end()] + b"}")
 
 
+def _upgrade_digest(digest: Digest) -> Digest:
+    held = (
+        one if one.rate_capped or one.brief else one.model_copy(update=read_suppression(one.why)) for one in digest.held
+    )
+    return digest.model_copy(update={"held": tuple(held)}) if digest.held else digest
+
+
 def _parse_run(row: RowMapping, parse: Callable[[bytes], Digest] = _parse_digest) -> SweepRun:
-    digest = None if row["digest"] is None else parse(row["digest"])
+    digest = None if row["digest"] is None else _upgrade_digest(parse(row["digest"]))
     return SweepRun(**{**row, "phase": RunPhase(row["phase"]), "digest": digest})

@@ -11,7 +11,7 @@ from pydantic import BaseModel, ConfigDict, Field
 from bot.core.audit import AuditEvent
 from bot.core.change.approval.transition_table import ChangeState
 from bot.core.change.change import Change
-from bot.core.change.policy import Policy
+from bot.core.change.policy import Policy, Refusal
 from bot.core.hosts.host import Host
 
 
@@ -55,6 +55,8 @@ class ChangeRecord(_Value):
     """Why more than one approval is needed: "sockets.kill is high risk (policy.yaml:14)"."""
     votes: tuple[Vote, ...] = ()
     denied_by: str | None = None
+    denial: str = Field(default="", exclude_if=lambda denial: not denial)
+    """The reason that the person gave for denying it."""
     fence: int = 0
     owner: str | None = None
     lease: str | None = None
@@ -110,6 +112,7 @@ class Declined:
     record: ChangeRecord
     reason: str
     events: tuple[AuditEvent, ...] = ()
+    kind: Refusal = Refusal.OTHER
 
 
 Decision = Transitioned | Declined

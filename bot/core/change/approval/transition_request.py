@@ -1,7 +1,7 @@
 """Applies one decision to a record. A record changes only here: along the transition table, with an audit event."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -15,6 +15,7 @@ from bot.core.change.approval.transition_table import (
     ChangeState,
 )
 from bot.core.change.change import Change
+from bot.core.change.policy import PolicyDenial
 from bot.core.timestamps import format_timestamp, parse_timestamp
 
 CLOCK_TOLERANCE = timedelta(seconds=60)
@@ -99,6 +100,10 @@ class TransitionRequest:
         kind = REFUSAL_EVENTS.get(self.act)
         events = (self._audit_event(kind, self.record, {"reason": reason, **(data or {})}),) if kind else ()
         return Declined(self.record, reason, events)
+
+    def refuse_voter(self, denial: PolicyDenial) -> Declined:
+        """Refuse because the policy does not count this actor's vote."""
+        return replace(self.refuse(denial.reason), kind=denial.kind)
 
     def _audit_event(self, kind: str, record: ChangeRecord, data: Mapping[str, Any]) -> AuditEvent:
         about = {"state": record.state.value, "digest": record.digest, "host": record.change.host}

@@ -13,7 +13,7 @@ from bot.core.change.approval.record import ChangeRecord, Conditions, Decision, 
 from bot.core.change.approval.transition_request import TransitionRequest
 from bot.core.change.approval.transition_table import TRANSITIONS, ChangeRequest, ChangeState
 from bot.core.change.change import Change
-from bot.core.change.policy import ApprovalRequirement, Policy, PolicyDenial
+from bot.core.change.policy import ApprovalRequirement, Policy, PolicyDenial, Refusal
 from bot.core.change.sequence import list_risks, strictest_risk
 from bot.core.durations import format_exact_duration
 from bot.core.people import Standing
@@ -99,7 +99,7 @@ def approve_change(record: ChangeRecord, standing: Standing, ground: Conditions,
         return turn.refuse(asked.reason)
     name = counted_voter(record, standing, ground.policy, asked)
     if isinstance(name, PolicyDenial):
-        return turn.refuse(name.reason)
+        return turn.refuse_voter(name)
     people = max(asked.people, record.people)
     if any(vote.person == name for vote in record.votes):
         return turn.refuse(f"{name} has approved already; {people - len(record.votes)} more needed")
@@ -130,10 +130,12 @@ def deny_change(record: ChangeRecord, standing: Standing, reason: str, ground: C
     allowed = access.find_eligible_voter(ground.policy, record.groups, standing)
     who = access.find_person(ground.policy, standing.actor) or turn.actor
     if isinstance(allowed, PolicyDenial) and (standing.fault or who not in names_of_requester(record, ground.policy)):
-        return turn.refuse(allowed.reason)
+        return turn.refuse_voter(allowed)
     why = limit_reason(reason)
-    words = f"denied by {who}" + (f": {why['why']}" if why else "")
-    return turn.move(ChangeState.DENIED, {"person": who, **why}, reason=words, denied_by=who, owner=None, lease=None)
+    denial = why.get("why", "")
+    words = f"denied by {who}: {denial}" if denial else f"denied by {who}"
+    fields = {"denied_by": who, "denial": denial, "owner": None, "lease": None}
+    return turn.move(ChangeState.DENIED, {"person": who, **why}, reason=words, **fields)
 
 
 def revoke_vote(record: ChangeRecord, standing: Standing, ground: Conditions) -> Decision:
@@ -187,7 +189,8 @@ def counted_voter(
         others = access.format_approvers(policy, asked.groups, without=names_of_requester(record, policy))
         who = f"an assistant of {name}" if is_by_assistant(record) else name
         return PolicyDenial(
-            f"{who} requested this change, so somebody else must approve it: {others} ({record.approval})"
+            f"{who} requested this change, so somebody else must approve it: {others} ({record.approval})",
+            Refusal.OWN_CHANGE,
         )
     return name
 

@@ -1,0 +1,32 @@
+"""Recovers the fields that releases 0.1.0 and 0.2.0 stored only inside sentences.
+
+The phrases here are those that these releases wrote, so they must not follow a rewording. The store applies the first
+two functions when it loads a record. A change cannot be upgraded on loading, because that would alter its hash, so the
+other two are called where the value is needed.
+"""
+
+import re
+
+from bot.core.change.change import Change
+
+
+def read_denial(reason: str, denied_by: str) -> str:
+    """`ChangeRecord.denial`, from "denied by bob: not today"."""
+    return reason.partition(f"denied by {denied_by}: ")[2]
+
+
+def read_suppression(why: str) -> dict[str, str | bool]:
+    """`Suppressed.rate_capped` and `Suppressed.brief`, from "rate cap: …" or "silenced by slack:U1: known"."""
+    brief = re.sub(r"^silenced by slack:\S+(?=:)", "silenced", why)
+    return {"rate_capped": why.startswith("rate cap"), "brief": "" if brief == why else brief}
+
+
+def read_sysctl_checks(change: Change) -> list[tuple[str, str]]:
+    """`HostCheck.namespace` and the expected value of each check that is about "net.core.somaxconn in shop"."""
+    prefix = f"{change.with_.get('key')} in "
+    return [(one.about.removeprefix(prefix), one.expect) for one in change.plan.verify if one.about.startswith(prefix)]
+
+
+def read_bare_summary(change: Change) -> str:
+    """`Plan.bare_summary`, from "revert c1a2b3: net.core.somaxconn 4096 -> 128"."""
+    return change.plan.summary.removeprefix(f"revert {change.reverts}: ")
