@@ -21,10 +21,11 @@ from bot.app.existing_store import refuse_leftover
 from bot.core.audit import AuditEvent
 from bot.core.errors import ConfigError, NetdiagError
 from bot.core.timestamps import format_timestamp
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import JournalDown
 from bot.settings import Settings
 
-LAST_BACKUP = ("backup", "last")
+LAST_BACKUP = (value_kinds.BACKUP, "last")
 """Where the store keeps its last backup (kind, key)."""
 
 

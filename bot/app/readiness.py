@@ -6,6 +6,7 @@ from typing import Any
 from bot.adapters.files.source import FileSource
 from bot.adapters.http.health import ReadinessCheck
 from bot.core.timestamps import format_timestamp
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import Journal, JournalDown
 
@@ -25,7 +26,7 @@ def file_checks(sources: Iterable[FileSource[Any]]) -> Mapping[str, ReadinessChe
 async def find_store_trouble(journal: Journal, clock: Clock) -> str:
     """Why the store cannot be written, or ""."""
     try:
-        await journal.replace("health", "written", {"at": format_timestamp(clock.now())})
+        await journal.replace(value_kinds.HEALTH, "written", {"at": format_timestamp(clock.now())})
     except JournalDown as error:
         return str(error)
     return ""

@@ -18,10 +18,11 @@ from bot.app.this_machine import terminal_actor
 from bot.app.wiring import App
 from bot.core.text import escape_lines
 from bot.core.timestamps import format_timestamp
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import JournalDown
 from bot.settings import Settings
 
-RUNNING_KEY = ("running", "bot")
+RUNNING_KEY = (value_kinds.RUNNING, "bot")
 """Where the store keeps what the last bot had in force (kind, key)."""
 INTERVAL = 2.0
 """Seconds between two looks at what is in force."""

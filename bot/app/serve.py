@@ -8,9 +8,10 @@ from functools import partial
 from bot.adapters.files.alerts import FileAlerts
 from bot.adapters.http.health import ReadinessCheck
 from bot.adapters.slack import Catalog, SlackFront, SlackTuning, create_slack_clients
+from bot.adapters.slack.app import SlackParts
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.outbound.on_call import SlackUsergroups
-from bot.adapters.slack.outbound.silent_channels import ChannelUse
+from bot.adapters.slack.outbound.silent_channels import ChannelUse, SilentChannels
 from bot.app.bot_name import hold_bot_name
 from bot.app.http import serve_http
 from bot.app.on_call import connect_pagerduty
@@ -98,6 +99,23 @@ async def _run_parts(  # noqa: PLR0917 - as for `run_bot`
         away = [("HTTP", http.trouble)] if http.trouble else []
         return (*await app.status(), *away, *await describe_upkeep(upkeep))
 
+    painter = ChartPainter()
+    parts = SlackParts(
+        silences=app.silences(),
+        picture=lambda host: HistoryRenderer(
+            app.journal.history, painter, app.clock, measure_titles(app), picture_zone(app)
+        ).picture(host),
+        states=lambda hosts: read_host_states(app.journal.history, app.plans.plan().sweeps, hosts),
+        by_hand=partial(list_faults_by_hand, app.journal.history, app.desk.playbooks),
+        timeline=partial(read_timeline, app),
+        channels=HostChannels(app.journal.history, app.inventory, app.plans, app.alerts.current).rank,
+        silent=SilentChannels(
+            api,
+            app.journal,
+            uses=partial(list_channel_uses, app, app.alerts),
+            count=lambda reason: app.meter.count("slack_unposted", reason=reason),
+        ),
+    )
     front = SlackFront(
         api,
         desk=app.desk,
@@ -118,22 +136,10 @@ async def _run_parts(  # noqa: PLR0917 - as for `run_bot`
             {OnCallKind.SLACK: SlackUsergroups(api), **connect_pagerduty(settings)},
         ),
         bot=name,
+        parts=parts,
     )
-    painter = ChartPainter()
     keeper = Scheduler(app.sweeping(front.herald, painter))
-    front.attach(
-        sweeps=SweepCommands(keeper.bench, lambda: keeper),
-        silences=app.silences(),
-        picture=lambda host: HistoryRenderer(
-            app.journal.history, painter, app.clock, measure_titles(app), picture_zone(app)
-        ).picture(host),
-        states=lambda hosts: read_host_states(app.journal.history, app.plans.plan().sweeps, hosts),
-        by_hand=partial(list_faults_by_hand, app.journal.history, app.desk.playbooks),
-        timeline=partial(read_timeline, app),
-        channels=HostChannels(app.journal.history, app.inventory, app.plans, app.alerts.current).rank,
-    )
-    front.herald.silent.uses = lambda channel: list_channel_uses(app, app.alerts, channel)
-    front.herald.silent.count = lambda reason: app.meter.count("slack_unposted", reason=reason)
+    front.attach(sweeps=SweepCommands(keeper.bench, lambda: keeper))
     intake = AlertWorker(
         app.desk,
         app.journal,

@@ -1,4 +1,4 @@
-"""Waits for what is away and can come back by itself: a server, a disk, an address."""
+"""Defines exponential backoff, and waits with it for an unavailable server, disk or address."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -15,25 +15,29 @@ log = structlog.get_logger()
 
 @dataclass(frozen=True, slots=True)
 class Pauses:
-    """Seconds between attempts: `first`, then twice as long each time, and `longest` in the end."""
+    """Exponential backoff: `first` seconds, doubling up to `longest`."""
 
     first: float = 1.0
     longest: float = 60.0
 
+    def delay(self, retries: int) -> float:
+        """Seconds to wait before the next retry, after this many earlier ones."""
+        return min(self.first * 2.0 ** min(retries, 64), self.longest)  # an unbounded exponent would overflow
+
 
 @dataclass
 class Comeback:
-    """Tries until a part of the bot is there. `trouble` says why it is not, or is ""."""
+    """Retries until a part of the bot is available. `trouble` is the last error, or ""."""
 
     about: str
     pauses: Pauses = field(default_factory=Pauses)
     trouble: str = ""
     tried: asyncio.Event = field(default_factory=asyncio.Event)
-    """Set after the first attempt, whatever came of it."""
+    """Set after the first attempt, whatever its result."""
 
     async def wait_for(self, attempt: Callable[[], Awaitable[T]]) -> T:
         """Return what `attempt` returns, once it raises Unavailable no more. Each new reason is logged once."""
-        pause = self.pauses.first
+        retries = 0
         while True:
             try:
                 found = await attempt()
@@ -43,8 +47,8 @@ class Comeback:
                     log.warning("bot.waits", part=self.about, why=str(error))
                 self.trouble = str(error)
                 self.tried.set()
-                await asyncio.sleep(pause)
-                pause = min(2 * pause, self.pauses.longest)
+                await asyncio.sleep(self.pauses.delay(retries))
+                retries += 1
             else:
                 if self.trouble:
                     log.info("bot.resumes", part=self.about)

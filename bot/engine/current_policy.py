@@ -3,6 +3,7 @@
 from bot.core.audit import AuditEvent
 from bot.core.change.policy import Policy
 from bot.core.timestamps import format_timestamp
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource
 from bot.engine.ports.store import Journal
@@ -17,17 +18,17 @@ async def current_policy(source: PolicySource, journal: Journal, clock: Clock) -
     Raises ConfigError if the policy is invalid, and JournalDown if its change cannot be logged.
     """
     policy = source.policy()
-    known = await journal.recall("policy", "version") or {}
+    known = await journal.recall(value_kinds.POLICY, "version") or {}
     current = {"version": policy.version, "text": bool(policy.text)}
     if known == current:
         return policy
     if policy.text:
         text = {"version": policy.version, "text": policy.text}
         event = AuditEvent("PolicyText", "system:policy", format_timestamp(clock.now()), data=text)
-        await journal.remember("policy", f"text {policy.version}", {}, [event])
+        await journal.remember(value_kinds.POLICY, f"text {policy.version}", {}, [event])
     before = known.get("version")
     if before != policy.version:
         data = {"from": before, "to": policy.version, "people": sorted(policy.people), "rules": len(policy.rules)}
         await journal.append([AuditEvent("PolicyChanged", "system:policy", format_timestamp(clock.now()), data=data)])
-    await journal.replace("policy", "version", current)
+    await journal.replace(value_kinds.POLICY, "version", current)
     return policy

@@ -7,10 +7,9 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from bot.core.timestamps import parse_timestamp
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import Journal
 
-POSTS_KIND = "posts"
-"""The kind of stored value that maps a channel's recent message keys to the times when they were posted."""
 HOUR = timedelta(hours=1)
 
 
@@ -35,8 +34,8 @@ class MessageQuota:
         """
         recent = await self._recent_messages(channel, now)
         if key not in recent:
-            await self.journal.replace(POSTS_KIND, channel, {**recent, key: now.isoformat()})
+            await self.journal.replace(value_kinds.POSTS, channel, {**recent, key: now.isoformat()})
 
     async def _recent_messages(self, channel: str, now: datetime) -> dict[str, str]:
-        kept = await self.journal.recall(POSTS_KIND, channel) or {}
+        kept = await self.journal.recall(value_kinds.POSTS, channel) or {}
         return {key: at for key, at in kept.items() if now - HOUR < parse_timestamp(at) <= now + HOUR}

@@ -28,7 +28,7 @@ from bot.core.timeline.events import (
 from bot.core.timeline.timeline import Timeline
 from bot.core.timestamps import format_utc, parse_timestamp, spell_times
 from bot.core.trends.retention import Retention
-from bot.engine.alert.inbox import GROUP_KIND
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource, SweepConfigSource
 from bot.engine.ports.store import FleetHistory, Journal
@@ -58,7 +58,9 @@ class TimelineReader:
         end, known = min(until or now, now), {host.name: host for host in hosts}
         faults = await self.history.faults(hosts=list(known), since=since)
         logged, begins = await self._read_log(since, end)
-        groups = [AlertGroup.model_validate(kept) for kept in await self.journal.recent(GROUP_KIND, since=since)]
+        groups = [
+            AlertGroup.model_validate(kept) for kept in await self.journal.recent(value_kinds.ALERT_GROUP, since=since)
+        ]
         held = await self.history.fires(phases=HELD_PHASES, since=since, limit=MAX_RUNS)
         names, (policy, fault) = await self._name_changes(logged, alone=len(known) == 1), self._read_policy()
         names = replace(names, findings={fault.id: fault.title for fault in faults})

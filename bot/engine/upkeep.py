@@ -28,16 +28,15 @@ from bot.core.upkeep import (
     list_readers,
 )
 from bot.engine.change.kill_switch import read_halt
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import SweepConfigSource
 from bot.engine.ports.store import FleetHistory, Journal, JournalDown
 
-SEEN = ("upkeep", "seen")
+SEEN = (value_kinds.UPKEEP, "seen")
 """Kind and key of the stored value that says since when each chore lasts."""
-DUE = ("upkeep", "due")
+DUE = (value_kinds.UPKEEP, "due")
 """Kind and key of the stored value that tells `netdiag doctor` what is due."""
-TOLD = "upkeep-told"
-"""Kind of the stored values that say who was told of a chore."""
 LOOK_INTERVAL = 600.0
 """Seconds between two looks."""
 ANY_FINDING = "upkeep"
@@ -103,7 +102,7 @@ class UpkeepService:
             for person, ident in list_readers(policy, chore):
                 if self.clock.now() < since[chore.key] + PATIENCE[chore.need] + heard * NEXT_READER:
                     break
-                told = await self.journal.recall(TOLD, _key(chore, since, ident))
+                told = await self.journal.recall(value_kinds.UPKEEP_TOLD, _key(chore, since, ident))
                 heard += bool(told and told["heard"])
                 if told is None:
                     turns.setdefault(ident, []).append(chore)
@@ -111,10 +110,10 @@ class UpkeepService:
                     break
         for ident, chores in turns.items():
             keys = {_key(chore, since, ident): chore for chore in chores}
-            mine = [key for key in keys if await self.journal.remember(TOLD, key, {"heard": True})]
+            mine = [key for key in keys if await self.journal.remember(value_kinds.UPKEEP_TOLD, key, {"heard": True})]
             if mine and not await self.tell(ident, [keys[key] for key in mine]):
                 for key in mine:  # they may have left: the next person is told at the next look
-                    await self.journal.replace(TOLD, key, {"heard": False})
+                    await self.journal.replace(value_kinds.UPKEEP_TOLD, key, {"heard": False})
 
     async def _check_store(self) -> list[Chore]:
         """What the store and the files of sweeps tell."""

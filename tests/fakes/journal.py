@@ -5,7 +5,6 @@ from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from bot.adapters.store.value_kinds import EXPIRING_KINDS
 from bot.core.audit import AuditEntry, AuditEvent, Verification, genesis_hash, link_events, verify_log
 from bot.core.change.approval import (
     IN_FLIGHT_STATES,
@@ -20,6 +19,7 @@ from bot.core.change.approval import (
 from bot.core.change.kill_switch import KILL_SWITCH_KEY, KillSwitch, KillSwitchDecision
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import Admit, Amend, Decide, JournalDown, Place, Values
+from bot.engine.ports.value_kinds import EXPIRING_KINDS
 
 EPOCH = "00000000-0000-4000-8000-000000000000"
 

@@ -26,11 +26,12 @@ from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.approver_notices import ApproverNotices
 from bot.adapters.slack.outbound.audit_anchor import AuditAnchor, ReadHead
 from bot.adapters.slack.outbound.call_queue import CallQueue
-from bot.adapters.slack.outbound.card_places import RankChannels
+from bot.adapters.slack.outbound.card_places import CardPlaces, RankChannels
 from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.halt_messages import HaltMessages
 from bot.adapters.slack.outbound.history_picture import DrawPicture, HistoryPictures
 from bot.adapters.slack.outbound.reply_to import from_body, send_answer
+from bot.adapters.slack.outbound.silent_channels import SilentChannels
 from bot.adapters.slack.outbound.sweep_messages import SlackSweepMessages
 from bot.adapters.slack.outbound.users import SlackDirectory
 from bot.adapters.slack.session import CallObserver, clean_environment
@@ -74,6 +75,22 @@ class SlackTuning:
     """How often Slack is tried while it is away."""
 
 
+@dataclass(frozen=True, slots=True)
+class SlackParts:
+    """The optional services behind the front end. A command that lacks its service says so."""
+
+    silences: SilenceDesk | None = None
+    picture: DrawPicture | None = None
+    """Draws a host's history."""
+    states: ReadHostStates | None = None
+    by_hand: ReadFaults | None = None
+    """Returns the open faults that need a manual fix."""
+    timeline: ReadTimeline | None = None
+    channels: RankChannels | None = None
+    """Finds the channels for changes that were requested outside of Slack."""
+    silent: SilentChannels | None = None
+
+
 class SlackFront:
     """The Slack front end. Create one, then `await front.run(stop)`.
 
@@ -96,21 +113,37 @@ class SlackFront:
         tuning: SlackTuning | None = None,
         notices: NoticeService | None = None,
         bot: str = "bot",
+        parts: SlackParts | None = None,
     ) -> None:
         self._api, self._tuning, self._status = api, tuning or SlackTuning(), status
-        name = self._tuning.name
+        name, parts = self._tuning.name, parts or SlackParts()
         self._anchor = AuditAnchor(api, head, self._tuning.audit_channel)
-        self._follower = ChangeCards(api, journal, clock, mutated=self._anchor.want)
-        self._follower.places.last_resort = self._tuning.audit_channel
-        self._notices: ApproverNotices | None = None
+        find_user = notices.find_slack_id if notices else lambda _person: ""
+        places = CardPlaces(api, journal, self._tuning.audit_channel, find_user, parts.channels)
+        self._follower = ChangeCards(api, journal, clock, mutated=self._anchor.want, card_places=places)
+        self._notices = ApproverNotices(api, journal, clock, notices, self._follower.refresh) if notices else None
+        self._follower.context = self._notices  # the two call each other
         self._runs = DiagnosisCommands(api, desk, journal, self._follower, name=name, pages=self._tuning.pages)
         self._clicks = ClickHandler(api, desk, journal, directory, self._follower, clock)
         self._halts = HaltMessages(api, journal, desk)
-        self._orders = SlackSweepCommands(directory, clock, changes=desk, name=name, halted=self._halts.look)
-        self._questions = QueryCommands(journal, clock, catalog, head, self._status_lines, self._orders, name)
-        self._almanac = HistoryPictures(api, journal)
-        self._timelines = TimelineCommand(api, journal)
-        self.herald = SlackSweepMessages(api, journal, self._follower, self._tuning.pages)
+        self._orders = SlackSweepCommands(
+            directory, clock, silences=parts.silences, changes=desk, name=name, halted=self._halts.look
+        )
+        self._questions = QueryCommands(
+            journal,
+            clock,
+            catalog,
+            head,
+            self._status_lines,
+            self._orders,
+            name,
+            parts.states,
+            self._notices,
+            parts.by_hand,
+        )
+        self._almanac = HistoryPictures(api, journal, parts.picture)
+        self._timelines = TimelineCommand(api, journal, parts.timeline)
+        self.herald = SlackSweepMessages(api, journal, self._follower, self._tuning.pages, silent_channels=parts.silent)
         """Posts the messages of sweeps and alerts while the front end runs."""
         wishes = WishCommands(api, desk, journal, directory, self._follower, catalog)
         handlers = {
@@ -124,12 +157,7 @@ class SlackFront:
             "home": self._publish_home,
             "click": self._clicks.press,
         }
-        if notices is not None:
-            self._follower.places.find_user = notices.find_slack_id
-            self._notices = self._follower.context = ApproverNotices(
-                api, journal, clock, notices, self._follower.refresh
-            )
-            self._questions.notices = self._notices
+        if notices and self._notices:
             handlers["notice"] = NoticeClicks(api, journal, directory, notices, self._notices).press
         self._inbox = Inbox(journal, handlers, SLOW_KINDS, clock=clock, bot=bot)
         self._listener = SlackListeners(api, self._inbox, catalog, journal, name, self._runs.active, self._tuning.pages)
@@ -147,16 +175,17 @@ class SlackFront:
         timeline: ReadTimeline | None = None,
         channels: RankChannels | None = None,
     ) -> None:
-        """Add sweeps, silences, history pictures and the last known states of hosts.
+        """Add `sweeps`, which needs `herald` and so cannot be passed to the constructor.
 
-        They are set after construction because they need `herald`. `picture` draws a host's history. `by_hand` returns
-        the open faults that only people can mend. `channels` finds those for changes that nobody asked for in Slack.
+        Any other argument that is given replaces that field of `SlackParts`.
         """
-        self._questions.states = states
-        self._questions.by_hand = by_hand
-        self._timelines.read = timeline
-        self._follower.places.rank = channels
-        self._orders.sweeps, self._orders.silences, self._almanac.picture = sweeps, silences, picture
+        self._orders.sweeps = sweeps or self._orders.sweeps
+        self._orders.silences = silences or self._orders.silences
+        self._almanac.picture = picture or self._almanac.picture
+        self._questions.states = states or self._questions.states
+        self._questions.by_hand = by_hand or self._questions.by_hand
+        self._timelines.read = timeline or self._timelines.read
+        self._follower.places.rank = channels or self._follower.places.rank
 
     async def run(self, stop: asyncio.Event, ready: asyncio.Event | None = None) -> None:
         """Serve until `stop` is set. `ready` is set at Slack's first hello.

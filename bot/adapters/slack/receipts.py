@@ -12,13 +12,8 @@ from dataclasses import asdict, dataclass
 from typing import Any, Self
 
 from bot.core.report.report import HostReport, Report
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import Journal
-
-THREAD, CARD, TOKEN, NOTE, FOLLOWED = "thread", "card", "slack-token", "slack-note", "slack-followed"
-VERDICT, POST, SHARED, SILENCEABLE = "slack-verdict", "slack-post", "slack-shared", "slack-silenceable"
-HALT = "slack-halt"
-EVIDENCE, OPEN_VERDICTS, SAID = "slack-evidence", "slack-open", "slack-said"
-HARM = "slack-harm"
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,12 +28,12 @@ class RunThread:
     @classmethod
     async def of(cls, journal: Journal, run: str) -> Self | None:
         """The thread of a run. None if the run has no thread in Slack."""
-        value = await journal.recall(THREAD, run) if run else None
+        value = await journal.recall(value_kinds.THREAD, run) if run else None
         return cls(**value) if value is not None else None
 
     async def keep(self, journal: Journal, run: str) -> None:
         """Store it for the run."""
-        await journal.replace(THREAD, run, asdict(self))
+        await journal.replace(value_kinds.THREAD, run, asdict(self))
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,12 +52,12 @@ class CardReceipt:
     @classmethod
     async def of(cls, journal: Journal, change: str) -> Self | None:
         """The card of a change."""
-        value = await journal.recall(CARD, change)
+        value = await journal.recall(value_kinds.CARD, change)
         return cls(**value) if value is not None else None
 
     async def keep(self, journal: Journal, change: str) -> None:
         """Store it for the change."""
-        await journal.replace(CARD, change, asdict(self))
+        await journal.replace(value_kinds.CARD, change, asdict(self))
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,7 +90,7 @@ class ParentMessage:
     @classmethod
     async def of(cls, journal: Journal, run: str) -> Self | None:
         """The parent message of a run."""
-        value = await journal.recall(VERDICT, run) if run else None
+        value = await journal.recall(value_kinds.SLACK_VERDICT, run) if run else None
         if value is None:
             return None
         roots = tuple((str(host), str(mark), str(name)) for host, mark, name in value["roots"])
@@ -105,7 +100,7 @@ class ParentMessage:
 
     async def keep(self, journal: Journal, run: str) -> None:
         """Store it for the run."""
-        await journal.replace(VERDICT, run, asdict(self))
+        await journal.replace(value_kinds.SLACK_VERDICT, run, asdict(self))
 
 
 async def keep_evidence(journal: Journal, report: Report) -> None:
@@ -113,7 +108,7 @@ async def keep_evidence(journal: Journal, report: Report) -> None:
     hosts = tuple(map(_drop_bulk, report.hosts))
     document = report.model_copy(update={"hosts": hosts, "summary": None}).model_dump_json(by_alias=True)
     packed = b64encode(zlib.compress(document.encode("utf-8", "surrogatepass"))).decode()
-    await journal.replace(EVIDENCE, report.run, {"report": packed})
+    await journal.replace(value_kinds.SLACK_EVIDENCE, report.run, {"report": packed})
 
 
 async def add_evidence(journal: Journal, run: str, more: Report) -> Report:
@@ -132,7 +127,7 @@ async def add_evidence(journal: Journal, run: str, more: Report) -> Report:
 
 async def recall_evidence(journal: Journal, run: str) -> Report | None:
     """What a run found. None if it is not kept any more."""
-    value = await journal.recall(EVIDENCE, run) if run else None
+    value = await journal.recall(value_kinds.SLACK_EVIDENCE, run) if run else None
     if value is None:
         return None
     return Report.model_validate(json.loads(zlib.decompress(b64decode(value["report"]))))
@@ -160,15 +155,15 @@ class MessageReceipt:
     @classmethod
     async def of(cls, journal: Journal, key: str) -> Self | None:
         """The message of a key."""
-        value = await journal.recall(POST, key)
+        value = await journal.recall(value_kinds.SLACK_POST, key)
         return cls(**value) if value is not None else None
 
     async def keep(self, journal: Journal, key: str) -> None:
         """Store it for the key."""
-        await journal.replace(POST, key, asdict(self))
+        await journal.replace(value_kinds.SLACK_POST, key, asdict(self))
 
 
 async def find_change_by_token(journal: Journal, token: str) -> str | None:
     """The change that a button's token belongs to. None for an unknown token."""
-    value: Mapping[str, Any] | None = await journal.recall(TOKEN, token)
+    value: Mapping[str, Any] | None = await journal.recall(value_kinds.SLACK_TOKEN, token)
     return str(value["change"]) if value is not None else None

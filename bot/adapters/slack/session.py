@@ -22,6 +22,7 @@ from slack_sdk.webhook.async_client import AsyncWebhookClient
 from bot.adapters.slack.errors import CALL_ERRORS, TOKEN_REFUSED, error_code, is_outage, read_retry_after
 from bot.adapters.slack.outbound.call_queue import CallQueue, Urgency
 from bot.core.errors import ConfigError, Unavailable
+from bot.engine.comeback import Pauses
 from bot.engine.lease import confirm_work
 
 BOT_TOKEN, APP_TOKEN = "bot token (xoxb-...)", "app-level token (xapp-..., scope connections:write)"
@@ -165,7 +166,7 @@ class CountedClient(AsyncWebClient):
 
 def find_retry_delay(attempt: int) -> float:
     """Seconds to wait after an outage: half a second at first, half a minute in the end."""
-    return min(2.0 ** (min(attempt, 10) - 1), 30.0)
+    return Pauses(0.5, 30.0).delay(attempt)
 
 
 class SlackSession:

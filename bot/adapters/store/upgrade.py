@@ -22,10 +22,11 @@ from bot.adapters.store.connect import lock_schema
 from bot.adapters.store.sqlite_copy import copy_database
 from bot.adapters.store.times import to_microseconds
 from bot.core.timestamps import parse_timestamp
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import JournalDown
 
 SCRIPTS = Path(__file__).parent / "migrations"
-HEARTBEAT_KEY = ("worker", "drive")
+HEARTBEAT_KEY = (value_kinds.WORKER, "drive")
 """Where a running bot says every 5 seconds that it is there, in every release so far."""
 HEARTBEAT_WITHIN = 12
 """Seconds in which a running bot has moved its heartbeat, also on a busy machine."""

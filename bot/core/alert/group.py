@@ -205,7 +205,7 @@ def _drop_old_diagnoses(looks: tuple[AlertDiagnosis, ...]) -> tuple[AlertDiagnos
 def _first_episode(now: datetime) -> int:
     """The first episode number of an unknown group.
 
-    The group may have existed before and been deleted after a long silence (`bot.adapters.store.value_kinds`). An
+    The group may have existed before and been deleted after a long silence (`bot.engine.ports.value_kinds`). An
     episode lasts many seconds, so counting from the Unix time never repeats a message key.
     """
     return int(now.timestamp())

@@ -33,7 +33,7 @@ class Retention:
     faults: int = 365 * DAY
     """Ended faults, counted from their end."""
     fires: int = 365 * DAY
-    """Sweep runs and the data of messages about runs (`bot.adapters.store.value_kinds`), ended silences, and the kernel
+    """Sweep runs and the data of messages about runs (`bot.engine.ports.value_kinds`), ended silences, and the kernel
     settings of hosts that have not been read since.
     """
     batch: int = 100_000

@@ -20,12 +20,12 @@ from bot.core.report.report import Report
 from bot.core.report.request import RunRequest
 from bot.engine.alert.groups import AlertGroups, AlertRouteSource
 from bot.engine.metrics.port import Meter
+from bot.engine.ports import value_kinds
 from bot.engine.ports.chat import MessageLocation, SweepMessages
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.desks import Desk
 from bot.engine.ports.store import Journal, JournalDown
 
-REPORT_KIND = "alert-report"
 OPEN_STATES = (ChangeState.PENDING, ChangeState.APPROVED)
 MAX_CHANGES = 1_000
 MAX_SECONDS = 900.0
@@ -89,7 +89,7 @@ class AlertDiagnoser:
             told = {"step": DiagnosisStep.TOLD} if now.ts else {"heard": True}
             await self._update_diagnosis(name, group, look, told)
             if now.ts:
-                await self.journal.replace(REPORT_KIND, place, {})
+                await self.journal.replace(value_kinds.ALERT_REPORT, place, {})
 
     async def ahead(self, name: str, group: AlertGroup) -> bool:
         """Make the diagnoses of a suppressed message. Returns whether one found something critical.
@@ -120,7 +120,7 @@ class AlertDiagnoser:
             report = await self._request_report(group, look)
             if isinstance(report, Report):
                 kept = {"report": report.model_dump(mode="json", by_alias=True)}
-                await self.journal.replace(REPORT_KIND, place, kept)
+                await self.journal.replace(value_kinds.ALERT_REPORT, place, kept)
                 self.meter.count("alert_diagnoses", outcome="done")
                 log.info("alerts.diagnosed", group=name, route=look.route, run=report.run, hosts=len(report.hosts))
                 return report
@@ -177,7 +177,7 @@ class AlertDiagnoser:
             return ""
 
     async def _stored_report(self, place: str) -> Report | None:
-        kept = await self.journal.recall(REPORT_KIND, place)
+        kept = await self.journal.recall(value_kinds.ALERT_REPORT, place)
         return Report.model_validate(kept["report"]) if kept else None
 
     async def _update_diagnosis(

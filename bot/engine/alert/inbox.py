@@ -17,10 +17,10 @@ from bot.core.alert.alert import Delivery
 from bot.core.alert.group import AlertGroup
 from bot.core.timestamps import format_timestamp
 from bot.engine.lease import GONE, WorkLost, is_gone, is_renewal_due
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import Amend, Journal, Place, Values
 
-BODY_KIND, GROUP_KIND = "alert-inbox", "alert-group"
-INDEX_KEY: Place = ("alert-index", "all")
+INDEX_KEY: Place = (value_kinds.ALERT_INDEX, "all")
 MAX_WAITING = 200
 """Maximum number of deliveries that may wait."""
 HOUR = timedelta(hours=1)
@@ -163,7 +163,7 @@ class AlertInbox:
             if slot is None:
                 raise AlertInboxFull
             index = index.model_copy(update={"slots": (*index.slots, slot)})
-            return {(BODY_KIND, str(slot)): delivery.kept(), INDEX_KEY: index.model_dump(mode="json")}
+            return {(value_kinds.ALERT_INBOX, str(slot)): delivery.kept(), INDEX_KEY: index.model_dump(mode="json")}
 
         await self._amend(add)
 
@@ -172,7 +172,7 @@ class AlertInbox:
         slots = (await self.index()).slots
         if not slots:
             return None
-        kept = await self._journal.recall(BODY_KIND, str(slots[0]))
+        kept = await self._journal.recall(value_kinds.ALERT_INBOX, str(slots[0]))
         try:
             return slots[0], Delivery.stored(kept) if kept else None
         except ValueError:
@@ -207,7 +207,7 @@ class AlertInbox:
 
     async def group(self, name: str) -> AlertGroup | None:
         """A group as stored last. `name` is its ID, or `ID:EPISODE` for one that a newer episode has replaced."""
-        kept = await self._journal.recall(GROUP_KIND, name)
+        kept = await self._journal.recall(value_kinds.ALERT_GROUP, name)
         return AlertGroup.model_validate(kept) if kept else None
 
     async def keep(self, name: str, group: AlertGroup) -> None:
@@ -215,7 +215,7 @@ class AlertInbox:
 
         def put(values: Values) -> Values:
             self._check_turn(InboxIndex.model_validate(values.get(INDEX_KEY, {})))
-            return {(GROUP_KIND, name): group.model_dump(mode="json")}
+            return {(value_kinds.ALERT_GROUP, name): group.model_dump(mode="json")}
 
         await self._journal.amend([INDEX_KEY], put)
 

@@ -21,11 +21,10 @@ from bot.engine.assistant.operations import OPERATIONS, AssistantDesk, Operation
 from bot.engine.current_policy import current_policy
 from bot.engine.desk import DeskService
 from bot.engine.pinned import pin_inventory
+from bot.engine.ports import value_kinds
 from bot.engine.ports.files import PolicySource, SweepConfigSource
 from bot.engine.ports.store import FleetHistory
 
-QUESTION_KIND = "assistant-question"
-"""The kind under which the journal stores each question, to count those of the last hour."""
 HOUR = timedelta(hours=1)
 MAX_ARGUMENTS = 1_000
 NOT_ALLOWED = (
@@ -97,7 +96,7 @@ class AssistantService:
     async def _count(self, caller: Caller, rules: AssistantRules, name: str, asked: BaseModel) -> None:
         """Log the question and count it. Without the log nothing is answered."""
         journal, now = self.desk.journal, self.desk.clock.now()
-        recent = await journal.recent(QUESTION_KIND, since=now - HOUR)
+        recent = await journal.recent(value_kinds.ASSISTANT_QUESTION, since=now - HOUR)
         used = sum(question.get("person") == caller.person for question in recent)
         if used >= rules.questions:
             raise TooManyQuestions(
@@ -108,7 +107,7 @@ class AssistantService:
         data = {"person": caller.person, "operation": name, "asked": sanitize_text(said, MAX_ARGUMENTS)}
         event = AuditEvent("AssistantAsked", caller.actor.key, format_timestamp(now), None, data)
         key = f"{caller.person} {self.desk.clock.token()}"
-        await journal.remember(QUESTION_KIND, key, {"person": caller.person}, [event])
+        await journal.remember(value_kinds.ASSISTANT_QUESTION, key, {"person": caller.person}, [event])
 
 
 def read_question(operation: Operation, arguments: Mapping[str, Any]) -> BaseModel:

@@ -19,7 +19,7 @@ from bot.core.errors import NetdiagError, RequestError
 from bot.core.report.report import Finding
 from bot.core.timestamps import format_timestamp
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.propose import FINDING_KIND
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import JournalDown
 
 
@@ -57,7 +57,7 @@ async def begin_covered_change(
             cast = approve_change(record, standings[vote.actor], ground, vote.why)
             record, events = cast.record, (*events, *cast.events)
     if finding:
-        await bench.journal.replace(FINDING_KIND, change.id, finding.model_dump(mode="json"))
+        await bench.journal.replace(value_kinds.FINDING, change.id, finding.model_dump(mode="json"))
     made = Transitioned(record, events)
     whole = {first.change.id, *(step.change for step in first.change.later)}
 

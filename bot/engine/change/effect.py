@@ -26,14 +26,15 @@ from bot.core.report.report import Finding
 from bot.core.timestamps import parse_timestamp
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
-from bot.engine.change.path_remedy import RUN_KIND, prove_by_path, read_question
-from bot.engine.change.propose import FINDING_KIND, ProposalRequest, offer_of_follow_up, propose_change
+from bot.engine.change.path_remedy import prove_by_path, read_question
+from bot.engine.change.propose import ProposalRequest, offer_of_follow_up, propose_change
+from bot.engine.ports import value_kinds
 
 MAX_VISITS = 2
 """Visits before a symptom counts as lasting or unknown: a queue needs time to drain, and a host to answer."""
 
 EVIDENCE_KEPT = timedelta(days=30)
-"""What checking an effect needs is kept for at least this long (`bot.adapters.store.value_kinds`)."""
+"""What checking an effect needs is kept for at least this long (`bot.engine.ports.value_kinds`)."""
 
 
 async def check_effect(bench: ChangeContext, record: ChangeRecord, *, ended: str = "") -> ChangeRecord:
@@ -57,7 +58,7 @@ async def check_effect(bench: ChangeContext, record: ChangeRecord, *, ended: str
         return await _store_effect(bench, record, Effect.NOT_CHECKED, undone, ended=ended)
     if not change.playbook:
         return await _store_effect(bench, record, Effect.NOT_MEASURED, NOTHING_TO_MEASURE, ended=ended)
-    run = await bench.journal.recall(RUN_KIND, record.run) or {}
+    run = await bench.journal.recall(value_kinds.RUN, record.run) or {}
     try:
         if question := read_question(change, run):
             return await _store_effect(bench, record, *await prove_by_path(bench, record, question), ended=ended)
@@ -75,9 +76,9 @@ async def _claim_effect_check(bench: ChangeContext, change: str) -> bool:
     for generation in range(3):
         key = f"{change}/{generation}"
         now = bench.clock.now().timestamp()
-        if await bench.journal.remember("effect", key, {"owner": bench.owner, "at": now}):
+        if await bench.journal.remember(value_kinds.EFFECT, key, {"owner": bench.owner, "at": now}):
             return True
-        before = await bench.journal.recall("effect", key) or {}
+        before = await bench.journal.recall(value_kinds.EFFECT, key) or {}
         if abs(now - float(before.get("at", now))) < CHECK_LEASE:  # a later time is from a clock that was set back
             return False
     return False
@@ -110,7 +111,7 @@ async def _observe_symptom(bench: ChangeContext, record: ChangeRecord, params: M
         return SymptomState(Effect.UNKNOWN, f"the playbook {change.playbook} no longer exists")
     if bench.clock.now() - parse_timestamp(change.created) > EVIDENCE_KEPT:
         return SymptomState(Effect.UNKNOWN, f"not checked within {EVIDENCE_KEPT.days} days; run the playbook again")
-    told = await bench.journal.recall(FINDING_KIND, change.id) or {}
+    told = await bench.journal.recall(value_kinds.FINDING, change.id) or {}
     state = SymptomState(Effect.UNKNOWN, "the host was not read again")
     for left in reversed(range(MAX_VISITS)):
         seen = await bench.observer.observe(bench.host(change.host), [playbook])

@@ -7,11 +7,12 @@ from bot.core.change.policy import Policy
 from bot.core.errors import ConfigError
 from bot.core.people import Standing
 from bot.engine.current_policy import current_policy
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource
 from bot.engine.ports.store import Journal
 
-ENDED_KEY = ("halt", "ended")
+ENDED_KEY = (value_kinds.HALT, "ended")
 """Kind and key under which the journal stores the last kill switch that was cleared: it says who let changes go on."""
 
 

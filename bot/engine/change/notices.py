@@ -37,6 +37,7 @@ from bot.core.errors import ConfigError
 from bot.core.people import Standing
 from bot.core.timestamps import format_timestamp, parse_timestamp
 from bot.engine.message_quota import MessageQuota
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource
 from bot.engine.ports.on_call import NoticeRulesSource, OnCall, OnCallUnknown
@@ -44,9 +45,7 @@ from bot.engine.ports.store import Journal
 
 log = structlog.get_logger()
 
-KIND = "notices"
-"""The kind of stored value with what people were told about a change."""
-REFUSED = ("slack-notices", "refused")
+REFUSED = (value_kinds.SLACK_NOTICES, "refused")
 """Where it is stored that Slack refuses direct messages, for `netdiag doctor`."""
 KEPT_FOR = timedelta(minutes=1)
 """How long an answer about who is on call is used: a diagnosis may propose many changes at once."""
@@ -73,7 +72,7 @@ class NoticeService:
 
     async def state(self, change: str) -> NoticeState:
         """What people were told about a change."""
-        return NoticeState.model_validate(await self.journal.recall(KIND, change) or {})
+        return NoticeState.model_validate(await self.journal.recall(value_kinds.NOTICES, change) or {})
 
     async def advance(self, record: ChangeRecord, *, on_card: bool = False) -> NoticeState:
         """Add who has to be told now, if anybody, and return everything that people were told.
@@ -264,7 +263,7 @@ class NoticeService:
         return found
 
     async def _keep(self, record: ChangeRecord, state: NoticeState) -> None:
-        await self.journal.replace(KIND, record.change.id, state.model_dump(mode="json"))
+        await self.journal.replace(value_kinds.NOTICES, record.change.id, state.model_dump(mode="json"))
 
     def _lock(self, record: ChangeRecord) -> asyncio.Lock:
         return self._locks.setdefault(record.change.id, asyncio.Lock())

@@ -16,12 +16,9 @@ from bot.core.report.report import Offer, Proposal
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.propose import ProposalRequest, propose_change, refused_proposal
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import JournalDown
 from bot.probes.netns import NetnsFacts
-
-RUN_KIND = "run"
-"""The kind under which the journal stores what checking the changes of a run needs: {"params": {...}} are the
-parameters of a diagnosis as typed, {"path": {...}} is the question about a path."""
 
 
 async def add_proposals(bench: ChangeContext, question: PathQuestion, answer: PathReport, actor: Actor) -> PathReport:
@@ -30,7 +27,7 @@ async def add_proposals(bench: ChangeContext, question: PathQuestion, answer: Pa
     if any(proposal.refused is None for proposal in proposals):
         asked = {"from": question.begin, "to": question.end, "protocol": question.protocol}
         with suppress(JournalDown):  # the effect is unknown then
-            await bench.journal.replace(RUN_KIND, answer.run, {"path": {**asked, "attempts": question.attempts}})
+            await bench.journal.replace(value_kinds.RUN, answer.run, {"path": {**asked, "attempts": question.attempts}})
     return answer.model_copy(update={"proposals": proposals})
 
 

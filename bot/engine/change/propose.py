@@ -38,10 +38,8 @@ from bot.core.timestamps import format_timestamp
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.preflight import add_late_facts, find_obstacle
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import JournalDown
-
-FINDING_KIND = "finding"
-"""The kind under which the journal stores the finding of a change: its evidence is compared with the effect."""
 
 NO_FINDING = Finding(
     id="", playbook="", severity=Severity.INFO, scope={}, summary="", cause="", evidence={}, fingerprint=""
@@ -161,7 +159,7 @@ async def submit_change(
     if new and held:
         return _proposal_of_change(change, refused=held)
     if new and finding is not None:
-        await bench.journal.replace(FINDING_KIND, change.id, finding.model_dump(mode="json"))
+        await bench.journal.replace(value_kinds.FINDING, change.id, finding.model_dump(mode="json"))
     return proposal_of_record((await bench.journal.admit(change.host, admit) if ahead.moves else ahead).record)
 
 

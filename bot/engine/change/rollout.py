@@ -30,9 +30,8 @@ from bot.engine.change.propose import (
     draft_change,
     submit_draft,
 )
+from bot.engine.ports import value_kinds
 
-ROLLOUT_KIND = "rollout"
-"""The kind under which the journal stores the changes for the other hosts, by the first change."""
 MAX_HOSTS = 20
 BATCH = 5
 """Hosts that are changed at the same time, once the first one is good."""
@@ -60,7 +59,7 @@ async def propose_rollout(bench: ChangeContext, requests: Sequence[ProposalReque
         check_programs(bench, change)
     findings = [None if one.finding is NO_FINDING else one.finding.model_dump(mode="json") for one in requests[1:]]
     stored = {"changes": [change.model_dump(mode="json", by_alias=True) for change in later], "findings": findings}
-    await bench.journal.replace(ROLLOUT_KIND, first.id, stored)
+    await bench.journal.replace(value_kinds.ROLLOUT, first.id, stored)
     others = tuple(
         OtherHost(
             host=change.host,
@@ -108,7 +107,7 @@ async def read_rollout(bench: ChangeContext, first: ChangeRecord) -> Rollout:
     begun = (first, *(record for record in found if record is not None))
     if not all(map(is_finished, begun)):
         return Rollout(begun)
-    stored = await bench.journal.recall(ROLLOUT_KIND, first.change.id)
+    stored = await bench.journal.recall(value_kinds.ROLLOUT, first.change.id)
     good = all(record.state is ChangeState.DONE and record.effect in GOOD_EFFECTS for record in begun)
     missing = tuple(number for number, record in enumerate(found) if record is None)
     late = bench.clock.now() >= parse_timestamp(first.change.expires)
@@ -130,7 +129,7 @@ async def continue_rollout(bench: ChangeContext, first: ChangeRecord) -> Rollout
 
 async def _begin_change(bench: ChangeContext, first: ChangeRecord, number: int) -> None:
     """Store the change of one host with the votes of the first one. If the policy forbids it now, the rollout ends."""
-    stored = await bench.journal.recall(ROLLOUT_KIND, first.change.id) or {}
+    stored = await bench.journal.recall(value_kinds.ROLLOUT, first.change.id) or {}
     if stored.get("ended"):
         return
     change, finding = Change.model_validate(stored["changes"][number]), stored["findings"][number]
@@ -138,7 +137,9 @@ async def _begin_change(bench: ChangeContext, first: ChangeRecord, number: int) 
     same = change.digest == first.change.others[number].digest
     fault = await begin_covered_change(bench, first, change, cures) if same else "it is not what was approved"
     if fault:
-        await bench.journal.replace(ROLLOUT_KIND, first.change.id, {**stored, "ended": f"{change.host}: {fault}"})
+        await bench.journal.replace(
+            value_kinds.ROLLOUT, first.change.id, {**stored, "ended": f"{change.host}: {fault}"}
+        )
 
 
 def is_finished(record: ChangeRecord) -> bool:

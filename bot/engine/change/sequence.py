@@ -17,9 +17,9 @@ from bot.core.report.report import Finding
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.covered import begin_covered_change, continue_each
 from bot.engine.change.effect import check_effect
-from bot.engine.change.propose import FINDING_KIND
 from bot.engine.change.revert import explain_unsafe_undos, undo_steps
 from bot.engine.change.rollout import is_finished
+from bot.engine.ports import value_kinds
 
 
 async def read_steps(bench: ChangeContext, first: ChangeRecord) -> tuple[ChangeRecord, ...]:
@@ -125,7 +125,7 @@ async def _conclude(bench: ChangeContext, steps: Sequence[ChangeRecord], why: st
 async def _read_finding(bench: ChangeContext, record: ChangeRecord) -> Finding | None:
     """What the fix is for. None if that was asked for without a finding, or is not kept any more."""
     try:
-        return Finding.model_validate(await bench.journal.recall(FINDING_KIND, record.change.id))
+        return Finding.model_validate(await bench.journal.recall(value_kinds.FINDING, record.change.id))
     except ValidationError:
         return None
 

@@ -29,10 +29,12 @@ from bot.engine.change.effect import check_effect
 from bot.engine.change.reconcile import reconcile_changes
 from bot.engine.change.rollout import continue_rollout, continue_rollouts, is_finished, read_rollout
 from bot.engine.change.sequence import continue_sequence, continue_sequences, find_first_step, read_steps
+from bot.engine.comeback import Pauses
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import JournalDown
 from bot.engine.right_of_way import LONGEST, give_way
 
-HEARTBEAT_KEY = ("worker", "drive")
+HEARTBEAT_KEY = (value_kinds.WORKER, "drive")
 HEARTBEAT_INTERVAL = 5.0
 ALIVE_SECONDS = 20.0
 """A bot counts as alive for this many seconds after its last heartbeat."""
@@ -57,7 +59,7 @@ class RetryPauses:
     """Decides when a postponed change is tried again: after 1, 2, 4, … seconds, at most `MAX_RETRY_PAUSE`."""
 
     def __init__(self) -> None:
-        self._waits: dict[str, tuple[float, float]] = {}
+        self._waits: dict[str, tuple[int, float]] = {}
 
     def ready(self, change: str, now: float) -> bool:
         """Whether the pause of a change is over."""
@@ -65,11 +67,9 @@ class RetryPauses:
 
     def wait(self, change: str, now: float, known: float = 0.0) -> None:
         """Postpone a change once more. `known` is the time in seconds until it can be applied, if that is known."""
-        if known:
-            self._waits[change] = 0.5, now + known
-            return
-        pause = min(MAX_RETRY_PAUSE, 2 * self._waits.get(change, (0.5, 0.0))[0])
-        self._waits[change] = pause, now + pause
+        retries = self._waits.get(change, (0, 0.0))[0]
+        pause = known or Pauses(1.0, MAX_RETRY_PAUSE).delay(retries)
+        self._waits[change] = 0 if known else retries + 1, now + pause
 
     def forget(self, changes: set[str]) -> None:
         """Drop every change that no longer waits."""

@@ -29,12 +29,12 @@ from bot.core.text import format_first_names, sanitize_text
 from bot.core.timestamps import format_timestamp
 from bot.core.visit.snapshot import VisitResult
 from bot.engine.diagnosis.observe import HostReader, diagnose_host, visit_hosts
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.readers import NO_READERS, Readers
 from bot.engine.ports.store import Journal, JournalDown
 from bot.engine.right_of_way import ComputingTurn, give_way
 
-RUN_KIND = "run"
 IDENTITY_FAILURES = frozenset({FailureCause.HOST_KEY_UNKNOWN, FailureCause.HOST_KEY_CHANGED})
 """A host that fails for one of these may be another machine."""
 
@@ -198,7 +198,7 @@ async def record_run(journal: Journal, ask: RunRequest, report: Report) -> None:
         await journal.append([event, *host_key_events(ask.actor, report)])
         if ask.params and any(host.proposals for host in report.hosts):
             # the effect of a change is checked with the same parameters; the log and the history have everything else
-            await journal.replace(RUN_KIND, report.run, {"params": dict(ask.params)})
+            await journal.replace(value_kinds.RUN, report.run, {"params": dict(ask.params)})
     except JournalDown:
         # Hosts may be read without a log. The proposals of this run were refused for the same reason.
         return

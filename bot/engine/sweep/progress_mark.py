@@ -16,10 +16,9 @@ from bot.core.sweep.schedule import due_times_between, is_due, restore_schedule,
 from bot.core.sweep.sweep import Sweep
 from bot.core.text import format_count
 from bot.core.timestamps import format_timestamp
+from bot.engine.ports import value_kinds
 from bot.engine.sweep.claimed_run import SweepContext
 
-MARK_KIND = "sweep"
-"""The kind of stored value that holds the mark and the schedule of each sweep."""
 MAX_RUNS = 1_000
 """Maximum number of runs loaded at once."""
 
@@ -32,7 +31,7 @@ async def load_mark(bench: SweepContext, sweep: Sweep, now: datetime) -> datetim
     A new sweep starts now. If the schedule was changed, the due times of the old schedule are recorded as missed, and
     the new one starts now.
     """
-    kept = await bench.journal.recall(MARK_KIND, sweep.name)
+    kept = await bench.journal.recall(value_kinds.SWEEP, sweep.name)
     mark = _parse_mark(kept)
     if kept is not None and mark is not None:
         if kept.get("schedule") == serialize_schedule(sweep):
@@ -49,7 +48,7 @@ async def load_mark(bench: SweepContext, sweep: Sweep, now: datetime) -> datetim
 async def store_mark(bench: SweepContext, sweep: Sweep, mark: datetime) -> None:
     """Store the mark of a sweep with its current schedule. Raises JournalDown."""
     value = {"mark": mark.astimezone(UTC).isoformat(), "schedule": serialize_schedule(sweep)}
-    await bench.journal.replace(MARK_KIND, sweep.name, value)
+    await bench.journal.replace(value_kinds.SWEEP, sweep.name, value)
 
 
 async def report_clock_set_back(bench: SweepContext, sweep: Sweep, now: datetime, mark: datetime) -> None:

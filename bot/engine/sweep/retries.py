@@ -5,9 +5,11 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from bot.core.sweep.run import SweepRun
+from bot.engine.comeback import Pauses
 
 FIRST_RETRY = timedelta(seconds=30)
 LONGEST_RETRY = timedelta(minutes=10)
+_BACKOFF = Pauses(FIRST_RETRY.total_seconds(), LONGEST_RETRY.total_seconds())
 
 RunKey = tuple[str, datetime]
 """A run: the name of its sweep and its due time."""
@@ -17,8 +19,8 @@ RunKey = tuple[str, datetime]
 class DigestRetries:
     """Retries with exponential backoff: 30 seconds at first, doubling up to ten minutes."""
 
-    _next: dict[RunKey, tuple[datetime, timedelta]] = field(default_factory=dict)
-    """For each run, the time of the next attempt and the delay after it."""
+    _next: dict[RunKey, tuple[datetime, int]] = field(default_factory=dict)
+    """For each run, the time of the next attempt and the number of retries so far."""
 
     def keep(self, left: Iterable[SweepRun]) -> None:
         """Forget all digests except these, which still have to be posted."""
@@ -28,8 +30,8 @@ class DigestRetries:
     def again(self, fire: SweepRun, now: datetime) -> bool:
         """Whether it is time to retry a digest. If so, the next attempt is scheduled."""
         key = fire.sweep, fire.due
-        at, pause = self._next.get(key, (now, FIRST_RETRY))
+        at, retries = self._next.get(key, (now, 0))
         if now < at <= now + LONGEST_RETRY:
             return False
-        self._next[key] = now + pause, min(2 * pause, LONGEST_RETRY)
+        self._next[key] = now + timedelta(seconds=_BACKOFF.delay(retries)), retries + 1
         return True

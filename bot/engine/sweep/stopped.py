@@ -2,9 +2,10 @@
 
 from bot.core.sweep.sweep import SweepConfig
 from bot.core.timestamps import format_timestamp
+from bot.engine.ports import value_kinds
 from bot.engine.sweep.claimed_run import SweepContext
 
-TOLD = ("sweep-stopped", "told")
+TOLD = (value_kinds.SWEEP_STOPPED, "told")
 """Where the store keeps the message about each sweep: its channel and its key (kind, key)."""
 
 

@@ -12,7 +12,6 @@ from bot.adapters.slack import SlackFront, create_slack_clients
 from bot.adapters.slack.inbound.inbox import Inbox
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.preflight import check_workspace
-from bot.adapters.slack.receipts import CARD, TOKEN
 from bot.adapters.slack.session import clean_environment, is_loopback
 from bot.core.audit import ChainHead, find_anchors
 from bot.core.change.approval import ChangeState
@@ -20,6 +19,7 @@ from bot.core.errors import ConfigError
 from bot.core.people import Actor, Standing
 from bot.core.report.report import Status
 from bot.core.sweep.next_run import LEASE
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import Amend, JournalDown, Place, Values
 from netdiag_demo.slack import DeliveryTiming, LocalSlack, StoredMessage, UserGroup
 from tests.adapters.slack.fake_slack import FakeDesk, finding, host
@@ -144,7 +144,7 @@ async def test_who_clicked_just_before_the_store_went_away_is_told_that_it_does_
     recall = bot.journal.recall
 
     async def lose_tokens(kind: str, key: str) -> Mapping[str, Any] | None:
-        if kind == TOKEN:
+        if kind == value_kinds.SLACK_TOKEN:
             raise JournalDown("the server is gone")
         return await recall(kind, key)
 
@@ -184,13 +184,13 @@ async def test_a_click_counts_also_before_it_is_stored_where_the_card_is(
         return [one for parent in bot.slack.messages("#netops") for one in bot.slack.thread("#netops", parent.ts)]
 
     async def replace_later(kind: str, key: str, value: Mapping[str, Any]) -> None:
-        if kind == CARD and value["ts"]:
+        if kind == value_kinds.CARD and value["ts"]:
             await looked_up.wait()
         await replace_(kind, key, value)
 
     async def look_up(kind: str, key: str) -> Mapping[str, Any] | None:
         found = await recall(kind, key)
-        if kind == CARD and cards():
+        if kind == value_kinds.CARD and cards():
             looked_up.set()
         return found
 

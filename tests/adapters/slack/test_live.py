@@ -15,7 +15,7 @@ from bot.adapters.slack import Catalog, SlackFront, SlackTuning, create_slack_cl
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.outbound.api import PostedMessage
 from bot.adapters.slack.outbound.call_queue import CallQueue
-from bot.adapters.slack.receipts import FOLLOWED, CardReceipt, RunThread
+from bot.adapters.slack.receipts import CardReceipt, RunThread
 from bot.adapters.slack.views.blocks import Message
 from bot.blockkit import find_violations
 from bot.core.audit import AuditEvent
@@ -38,6 +38,7 @@ from bot.core.people import Actor, Standing
 from bot.core.report.report import Status
 from bot.engine.change.propose import proposal_of_record
 from bot.engine.comeback import Pauses
+from bot.engine.ports import value_kinds
 from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.adapters.slack.fake_slack import DONE, FakeDesk, finding, host, report, sick
 from tests.adapters.ssh.servers import closed_port
@@ -343,7 +344,9 @@ async def test_a_step_with_the_same_approval_has_a_card_only_if_people_must_deci
     votes = bot.journal.records["c1first"].votes
     approved = second.record.model_copy(update={"state": ChangeState.APPROVED, "votes": votes})
     await bot.journal.create(approved, second.events)
-    await bot.slack.until(lambda: bot.journal.memory[FOLLOWED, "serial"]["serial"] >= bot.journal.serials["c2step"])
+    await bot.slack.until(
+        lambda: bot.journal.memory[value_kinds.SLACK_FOLLOWED, "serial"]["serial"] >= bot.journal.serials["c2step"]
+    )
     assert ("card", "c2step") not in bot.journal.memory
     # nobody can look the approver up: somebody else has to decide
     await bot.journal.transact("c2step", lambda at: claim_change(at, {}, ground(bot.clock.now()), owner="test"))

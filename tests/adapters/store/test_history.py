@@ -16,7 +16,6 @@ from bot.adapters.store import Store
 from bot.adapters.store.history import HistoryStore
 from bot.adapters.store.history.downsample import ROWS_PER_TRANSACTION
 from bot.adapters.store.history.sweep_runs import format_digest, parse_short_digest
-from bot.adapters.store.value_kinds import EXPIRING_KINDS, PERMANENT_KINDS
 from bot.core.change import kill_switch as halting
 from bot.core.faults.fault import Fault, FaultStage, Notified
 from bot.core.faults.silence import Silence
@@ -29,6 +28,7 @@ from bot.core.sweep.sweep import Pause
 from bot.core.trends.history import Baseline, KernelSetting, Point
 from bot.core.trends.retention import Retention
 from bot.engine.ports.store import FleetHistory, Journal, JournalDown, Place, VisitResults
+from bot.engine.ports.value_kinds import EXPIRING_KINDS, PERMANENT_KINDS
 from tests.adapters.store.databases import empty
 from tests.fakes.approval import ALICE, POLICY, slack
 from tests.fakes.clock import START, FakeClock

@@ -1,4 +1,4 @@
-"""Checks that every kind of small value in the code is listed as expiring or permanent."""
+"""Checks that every kind of small value in the code is declared in the registry."""
 
 import ast
 import re
@@ -6,7 +6,8 @@ from importlib import import_module
 from pathlib import Path
 
 import bot
-from bot.adapters.store.value_kinds import EXPIRING_KINDS, PERMANENT_KINDS
+from bot.engine.ports import value_kinds
+from bot.engine.ports.value_kinds import EXPIRING_KINDS, PERMANENT_KINDS
 
 ROOT = Path(bot.__file__).parent
 KEEPERS = ("journal", "_journal", "store")
@@ -38,10 +39,10 @@ def kinds() -> dict[str, str]:
 
 
 def _kind(given: ast.expr, module: str) -> str:
-    if isinstance(given, ast.Constant):
-        return str(given.value)
+    if isinstance(given, ast.Attribute):
+        return str(getattr(value_kinds, given.attr))
     name = given.value if isinstance(given, ast.Starred) else given
-    assert isinstance(name, ast.Name), f"{module}: a kind is a constant"
+    assert isinstance(name, ast.Name), f"{module}: take the kind from value_kinds"
     value = getattr(import_module(module), name.id)
     return str(value[0] if isinstance(given, ast.Starred) else value)
 
@@ -49,6 +50,6 @@ def _kind(given: ast.expr, module: str) -> str:
 def test_every_kind_goes_or_stays_with_a_reason() -> None:
     used = kinds()
     decided = {**EXPIRING_KINDS, **PERMANENT_KINDS}
-    assert not {kind: where for kind, where in used.items() if kind not in decided}, "name it in core/passing.py"
+    assert not {kind: where for kind, where in used.items() if kind not in decided}, "declare it in value_kinds"
     assert sorted(decided) == sorted(used | {"halt": ""}), "a kind that nobody keeps is named"
     assert not EXPIRING_KINDS.keys() & PERMANENT_KINDS.keys()

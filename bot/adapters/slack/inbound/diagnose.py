@@ -41,12 +41,12 @@ from bot.core.report.pods import PodsReport
 from bot.core.report.report import Report, Severity
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.report.verdict import Verdict, VerdictCause, build_verdict
+from bot.engine.ports import value_kinds
 from bot.engine.ports.desks import Desk
 from bot.engine.ports.store import Journal, JournalDown
 
 ASK_OPERATOR = "Tell whoever runs netdiag: netdiag doctor none says what to do."
 log = structlog.get_logger()
-PARENT, PACE = "slack-parent", "slack-pace"
 LONG_RUN = 10.0
 """Seconds after which people may look elsewhere. Slack notifies nobody of an edit, so the answer is a new message."""
 RunOutcome = Report | PodsReport | CountsReport | PathReport | Exception
@@ -127,7 +127,7 @@ class DiagnosisCommands:
         where, command = from_body(job.body)
         typed = command.typed(self._name)
         reason = f"The bot restarted while this ran. Ask again: {typed}"
-        parent = await self._journal.recall(PARENT, job.key)
+        parent = await self._journal.recall(value_kinds.SLACK_PARENT, job.key)
         if parent is None:
             await send_answer(self._api, where, short_answer("Interrupted.", reason), key=f"interrupted:{job.key}")
             return
@@ -181,7 +181,7 @@ class DiagnosisCommands:
 
     async def _store_thread(self, job: Job, run_id: str, posted: PostedMessage, thread: RunThread) -> None:
         try:
-            await self._journal.replace(PARENT, job.key, asdict(posted) | {"run": run_id})
+            await self._journal.replace(value_kinds.SLACK_PARENT, job.key, asdict(posted) | {"run": run_id})
             await thread.keep(self._journal, run_id)
         except Exception:
             log.exception("slack.run.unremembered", run=run_id)  # the run goes on, but its changes will have no cards
@@ -196,7 +196,7 @@ class DiagnosisCommands:
     async def _expected_seconds(self, hosts: int) -> float:
         """How long the last run over as many hosts took; 0 if that is not known."""
         with suppress(JournalDown):  # then nobody is told how long it takes
-            return float((await self._journal.recall(PACE, str(hosts)) or {}).get("seconds", 0))
+            return float((await self._journal.recall(value_kinds.SLACK_PACE, str(hosts)) or {}).get("seconds", 0))
         return 0.0
 
     async def _post_result(
@@ -243,7 +243,7 @@ class DiagnosisCommands:
         message = verdict_message(verdict, footer)
         try:
             await keep_evidence(self._journal, report)
-            await self._journal.replace(PACE, str(len(report.hosts)), {"seconds": report.seconds})
+            await self._journal.replace(value_kinds.SLACK_PACE, str(len(report.hosts)), {"seconds": report.seconds})
         except Exception:
             log.exception("slack.evidence.unremembered", run=report.run)  # its button will say so
         urgent = any(cause.severity is Severity.CRITICAL for cause in verdict.causes)

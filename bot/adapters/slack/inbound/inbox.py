@@ -17,15 +17,15 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from bot.core.timestamps import format_timestamp
 from bot.engine.lease import GONE, WorkLost, confirm_work, is_doubtful, is_gone, work_while
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import Journal, JournalDown, Place, Values
 from bot.engine.right_of_way import go_first
 
 log = structlog.get_logger()
 
-SEEN = "slack-inbox"
-OPEN: Place = ("slack-inbox-open", "bots")
-OPEN_BEFORE: Place = ("slack-inbox-open", "keys")
+OPEN: Place = (value_kinds.SLACK_INBOX_OPEN, "bots")
+OPEN_BEFORE: Place = (value_kinds.SLACK_INBOX_OPEN, "keys")
 """The one list that netdiag 0.1 had for all bots."""
 Body = Mapping[str, Any]
 Ack = Callable[..., Awaitable[Any]]
@@ -135,7 +135,7 @@ class Inbox:
 
         Raises InboxFull, or JournalDown when the store cannot be written. Do not acknowledge in either case.
         """
-        lane, place = job.kind in self._slow, (SEEN, job.key)
+        lane, place = job.kind in self._slow, (value_kinds.SLACK_INBOX, job.key)
 
         def add(values: Values) -> Values:
             if place in values:
@@ -183,7 +183,7 @@ class Inbox:
         # at once: other jobs end while these are loaded
         self._mine |= dict.fromkeys((key for key in keys if self._mine.get(key, asked) is not None), asked)
         try:
-            found = {key: await self._journal.recall(SEEN, key) for key in left}
+            found = {key: await self._journal.recall(value_kinds.SLACK_INBOX, key) for key in left}
         except JournalDown:
             for key in left:
                 del self._mine[key]

@@ -19,7 +19,7 @@ from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT, Ack, Body, Inbox, 
 from bot.adapters.slack.inbound.sweep_commands import inbox_kind
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
-from bot.adapters.slack.receipts import SILENCEABLE, find_change_by_token
+from bot.adapters.slack.receipts import find_change_by_token
 from bot.adapters.slack.views import answers as talk
 from bot.adapters.slack.views import digest
 from bot.adapters.slack.views.card_progress import read_title
@@ -28,6 +28,7 @@ from bot.adapters.slack.views.forms import run as form
 from bot.adapters.slack.views.forms import silence as hush
 from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import Journal, JournalDown
 
 log = structlog.get_logger()
@@ -125,7 +126,7 @@ class FormHandlers:
         await ack()
         click = clicks.read_click(body)
         try:
-            kept = await self.journal.recall(SILENCEABLE, click.token) if click.token else None
+            kept = await self.journal.recall(value_kinds.SLACK_SILENCEABLE, click.token) if click.token else None
         except JournalDown:
             log.exception("slack.silence.unread")
             kept = None
@@ -144,7 +145,7 @@ class FormHandlers:
         view = body.get("view") or {}
         origin = hush.read_digest_origin(str(view.get("private_metadata", "")))
         try:
-            kept = await self.journal.recall(SILENCEABLE, origin.key) if origin is not None else None
+            kept = await self.journal.recall(value_kinds.SLACK_SILENCEABLE, origin.key) if origin is not None else None
         except JournalDown:
             await ack(response_action="errors", errors={hush.WHY: STORE_DOWN_TEXT})
             return

@@ -8,7 +8,6 @@ from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
 from bot.adapters.slack.outbound.approver_notices import ApproverNotices
 from bot.adapters.slack.outbound.audit_anchor import ReadHead
-from bot.adapters.slack.outbound.change_cards import FINDING
 from bot.adapters.slack.views import answers as talk
 from bot.adapters.slack.views import halt, home
 from bot.adapters.slack.views import hosts as inventory_list
@@ -23,6 +22,7 @@ from bot.core.people import Actor
 from bot.core.report.report import Severity
 from bot.core.timestamps import format_timestamp
 from bot.engine.faults.host_states import HostState
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.desks import SweepList
 from bot.engine.ports.store import Journal, JournalDown
@@ -142,7 +142,7 @@ class QueryCommands:
 
     async def _find_severity(self, record: ChangeRecord) -> Severity:
         """How bad it is what a change is to cure. An undo cures nothing."""
-        kept = await self.journal.recall(FINDING, record.change.id) or {}
+        kept = await self.journal.recall(value_kinds.FINDING, record.change.id) or {}
         return Severity(kept.get("severity", Severity.WARNING))
 
     async def _find_own(

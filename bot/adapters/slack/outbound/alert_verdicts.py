@@ -17,8 +17,6 @@ from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.posts import KeyedMessages
 from bot.adapters.slack.receipts import (
-    HARM,
-    SAID,
     MessageReceipt,
     ParentMessage,
     RunThread,
@@ -33,6 +31,7 @@ from bot.adapters.slack.views.verdict import verdict_message
 from bot.core.alert.text import RESOLVED_MARK, diagnosis_outcome
 from bot.core.report.report import Report, Severity
 from bot.core.report.verdict import VerdictCause, build_verdict, join_causes
+from bot.engine.ports import value_kinds
 from bot.engine.ports.chat import ClaimMessage, MessageLocation
 from bot.engine.ports.store import Journal, JournalDown
 
@@ -101,7 +100,7 @@ class AlertVerdicts:
 
         The choice is stored before anything is posted, so that a restart goes on with it.
         """
-        known = await self.journal.recall(HARM, run)
+        known = await self.journal.recall(value_kinds.SLACK_HARM, run)
         if known is not None:
             return str(known["run"])
         told, widens = await self.follower.verdicts.find_telling(alert.channel, harm)
@@ -109,7 +108,7 @@ class AlertVerdicts:
             told, widens = run, await claim()
         chosen = told if widens else ""
         if chosen or alert.ts:
-            await self.journal.replace(HARM, run, {"run": chosen})
+            await self.journal.replace(value_kinds.SLACK_HARM, run, {"run": chosen})
         return chosen
 
     async def _tell_apart(self, channel: str, chosen: str, report: Report) -> PostedMessage:
@@ -206,10 +205,10 @@ class AlertVerdicts:
             await self._posts.put(root.channel, key, message, thread=root.ts, urgency=Urgency.DETAIL)
 
     async def _recall(self, place: MessageLocation | MessageReceipt) -> Mapping[str, Any]:
-        return await self.journal.recall(SAID, f"{place.channel}:{place.ts}") or {}
+        return await self.journal.recall(value_kinds.SLACK_SAID, f"{place.channel}:{place.ts}") or {}
 
     async def _keep(self, place: MessageLocation | MessageReceipt | PostedMessage, said: Mapping[str, Any]) -> None:
-        await self.journal.replace(SAID, f"{place.channel}:{place.ts}", said)
+        await self.journal.replace(value_kinds.SLACK_SAID, f"{place.channel}:{place.ts}", said)
 
 
 def _read_links(said: Mapping[str, Any]) -> list[DiagnosisLink]:

@@ -18,10 +18,10 @@ import structlog
 
 from bot.adapters.slack.errors import CALL_ERRORS, error_code, may_have_succeeded
 from bot.adapters.slack.outbound.api import PostedMessage, SlackApi
+from bot.adapters.slack.outbound.polling import poll
 from bot.adapters.slack.outbound.posts import message_fingerprint
-from bot.adapters.slack.outbound.store_outage import StoreOutage
 from bot.adapters.slack.outbound.verdicts import PERMANENT_ERRORS
-from bot.adapters.slack.receipts import FOLLOWED, CardReceipt
+from bot.adapters.slack.receipts import CardReceipt
 from bot.adapters.slack.views.approver_notice import (
     NoticeScene,
     build_direct_notice,
@@ -36,9 +36,10 @@ from bot.core.change.approvers import Approver
 from bot.core.change.notices import Notice, NoticeState, NoticeStep, is_taken, is_waiting, list_alike, list_asked
 from bot.engine.change.kill_switch import read_halt
 from bot.engine.change.notices import REFUSED, NoticeService
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import Journal, JournalDown
-from bot.engine.right_of_way import LONGEST, give_way
+from bot.engine.right_of_way import LONGEST
 
 log = structlog.get_logger()
 
@@ -46,8 +47,6 @@ POLL_INTERVAL = 3.0
 """Seconds between two looks while anybody is asked."""
 MAX_TRIES = 10
 """Attempts to send a message that Slack did not take."""
-NOTICE = "slack-notice"
-"""The kind of stored value with the message of one notice."""
 NO_MESSAGES = "messages_tab_disabled"
 UNREACHABLE = frozenset(
     {NO_MESSAGES, "channel_not_found", "user_not_found", "cannot_dm_bot", "is_inactive", "restricted_action"}
@@ -92,22 +91,16 @@ class ApproverNotices:
 
     async def run(self) -> None:
         """Tell people until cancelled."""
-        kept = await self.journal.recall(FOLLOWED, "notices") or {}
+        kept = await self.journal.recall(value_kinds.SLACK_FOLLOWED, "notices") or {}
         self._open |= set(map(str, kept.get("open", ())))
-        outage = StoreOutage("notices")
-        while True:
-            await give_way(LONGEST)
-            try:
-                await self.look()
-            except JournalDown as error:
-                outage.note(error)
-            except Exception:
-                log.exception("slack.notices.failed")  # the next round may succeed
-            self.wake.clear()
-            try:
-                await asyncio.wait_for(self.wake.wait(), POLL_INTERVAL if self._open else None)
-            except TimeoutError:
-                continue
+        await poll(
+            "notices",
+            self.look,
+            lambda: POLL_INTERVAL if self._open else None,
+            failed="slack.notices.failed",
+            wake=self.wake,
+            defer=LONGEST,
+        )
 
     async def look(self) -> None:
         """Tell people what is due, and edit what they were told."""
@@ -184,7 +177,10 @@ class ApproverNotices:
 
     async def _remove(self, key: str, newer: str) -> bool:
         """Delete a direct message that a newer one replaces. Returns whether there is nothing more to do with it."""
-        kept, after = await self.journal.recall(NOTICE, key), await self.journal.recall(NOTICE, newer)
+        kept, after = (
+            await self.journal.recall(value_kinds.SLACK_NOTICE, key),
+            await self.journal.recall(value_kinds.SLACK_NOTICE, newer),
+        )
         if not kept:
             return True  # it was never sent, and is old by now
         if not kept.get("ts") or not after or not after.get("ts"):
@@ -194,13 +190,13 @@ class ApproverNotices:
         except CALL_ERRORS as error:
             log.warning("slack.notice.undeleted", notice=key, fault=error_code(error))
             return False
-        await self.journal.replace(NOTICE, key, {})
+        await self.journal.replace(value_kinds.SLACK_NOTICE, key, {})
         return True
 
     async def _put(self, key: str, channel: str, thread: str, message: Message) -> Mapping[str, Any]:
         """Post the message once, and edit it from then on. Returns what is stored about it."""
-        kept = await self.journal.recall(NOTICE, key)
-        if kept is None and not await self.journal.remember(NOTICE, key, {}):
+        kept = await self.journal.recall(value_kinds.SLACK_NOTICE, key)
+        if kept is None and not await self.journal.remember(value_kinds.SLACK_NOTICE, key, {}):
             return {}
         if kept is None or "tries" in kept:
             kept = await self._post(key, channel, thread, message, int((kept or {}).get("tries", 0)) + 1)
@@ -208,7 +204,7 @@ class ApproverNotices:
             kept = await self._edit(key, kept, message)
         else:
             return kept
-        await self.journal.replace(NOTICE, key, kept)
+        await self.journal.replace(value_kinds.SLACK_NOTICE, key, kept)
         return kept
 
     async def _post(self, key: str, channel: str, thread: str, message: Message, tries: int) -> Mapping[str, Any]:
@@ -242,7 +238,7 @@ class ApproverNotices:
 
     async def _follow(self, changes: Collection[str]) -> None:
         """Store whose notices may still change, so that a restart goes on with them."""
-        await self.journal.replace(FOLLOWED, "notices", {"open": sorted(changes)})
+        await self.journal.replace(value_kinds.SLACK_FOLLOWED, "notices", {"open": sorted(changes)})
         self._open = set(changes)
         self.wake.set()
 

@@ -9,6 +9,7 @@ import structlog
 
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.outbound.api import SlackApi
+from bot.adapters.slack.outbound.polling import poll
 from bot.adapters.slack.views import answers as talk
 from bot.core.audit import ChainHead
 from bot.engine.ports.store import JournalDown
@@ -44,13 +45,15 @@ class AuditAnchor:
 
     async def run(self) -> None:
         """Post heads until cancelled."""
-        while True:
-            with suppress(TimeoutError):  # no change ended within `every` seconds
-                await asyncio.wait_for(self._wanted.wait(), self.every)
-            self._wanted.clear()
-            if not await self.post():
-                await asyncio.sleep(RETRY_DELAY)
-                self._wanted.set()
+        with suppress(TimeoutError):  # a restart alone is no reason to post
+            await asyncio.wait_for(self._wanted.wait(), self.every)
+        delay = self.every
+
+        async def update() -> None:
+            nonlocal delay
+            delay = self.every if await self.post() else RETRY_DELAY
+
+        await poll("anchor", update, lambda: delay, failed="slack.anchor.failed", wake=self._wanted)
 
     async def post(self) -> bool:
         """Post the head unless it was posted already. Returns False if Slack or the store does not allow it now."""

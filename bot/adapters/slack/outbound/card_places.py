@@ -13,11 +13,12 @@ from slack_sdk.errors import SlackApiError
 from bot.adapters.slack.errors import CALL_ERRORS, error_code, may_have_succeeded
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.users import find_sharing_problem
-from bot.adapters.slack.receipts import NOTE, CardReceipt, RunThread
+from bot.adapters.slack.receipts import CardReceipt, RunThread
 from bot.adapters.slack.views.answers import short_answer
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.change import Change
 from bot.core.change.notices import is_waiting
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import Journal
 
 log = structlog.get_logger()
@@ -67,7 +68,7 @@ class CardPlaces:
         change = record.change
         log.error("slack.card.nowhere", change=change.id, host=change.host)
         user = self.find_user(change.requester)
-        if not user or not await self.journal.remember(NOTE, f"{change.id}:nowhere", {}):
+        if not user or not await self.journal.remember(value_kinds.SLACK_NOTE, f"{change.id}:nowhere", {}):
             return
         title = f"Nobody was asked to approve {change.id}: no channel takes the changes of {change.host}."
         remedy = "Set a channel for a sweep that reads it, invite me there, and ask again."

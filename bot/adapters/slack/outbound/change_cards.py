@@ -7,7 +7,7 @@ retried.
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable
-from dataclasses import dataclass, field, replace
+from dataclasses import InitVar, dataclass, field, replace
 from weakref import WeakValueDictionary
 
 import aiohttp
@@ -19,10 +19,10 @@ from bot.adapters.slack.errors import CALL_ERRORS, CANNOT_POST, error_code
 from bot.adapters.slack.outbound.api import PostedMessage, SlackApi
 from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.card_places import CardPlaces, is_asked_elsewhere
+from bot.adapters.slack.outbound.polling import poll
 from bot.adapters.slack.outbound.posts import KeyedMessages, edit_if_changed, message_fingerprint, post_or_find
-from bot.adapters.slack.outbound.store_outage import StoreOutage
 from bot.adapters.slack.outbound.verdicts import PERMANENT_ERRORS, VerdictMessages
-from bot.adapters.slack.receipts import FOLLOWED, NOTE, TOKEN, CardReceipt, RunThread
+from bot.adapters.slack.receipts import CardReceipt, RunThread
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.approver_notice import link_to_card
 from bot.adapters.slack.views.blocks import (
@@ -50,15 +50,16 @@ from bot.core.change.approval import ChangeRecord, ChangeState, Effect, is_under
 from bot.core.change.sequence import list_lasting
 from bot.core.report.report import Finding
 from bot.engine.change.kill_switch import read_halt
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import Journal, JournalDown
-from bot.engine.right_of_way import LONGEST, give_way, go_first
+from bot.engine.right_of_way import LONGEST, go_first
 
 log = structlog.get_logger()
 
 POLL_INTERVAL = 1.5
 """Seconds between two checks of the store when nothing wakes the loop."""
-FINAL_STATES = frozenset(
+UNSUCCESSFUL_STATES = frozenset(
     {
         ChangeState.FAILED,
         ChangeState.STALE,
@@ -68,13 +69,13 @@ FINAL_STATES = frozenset(
         ChangeState.REVERTED,
     }
 )
-OPEN_STATES = ("pending", "approved")
+"""The change ended without being applied, or with an unknown outcome."""
+WAITING_STATES = ("pending", "approved")
+"""The change has not started, so its card may still expire or be put on hold."""
 NEEDS_PEOPLE = frozenset({ChangeState.PENDING, ChangeState.UNKNOWN})
 """A step that was approved with another one has a card of its own only in these states."""
 MAX_TRIES = 20
 """Attempts to show a change before giving up."""
-FINDING = "finding"
-"""The kind under which the engine stores what a change is to cure."""
 ReadContext = Callable[[ChangeRecord], Awaitable[CardContext]]
 """Reads what is true around a change: who is asked, the kill switch, and who takes care."""
 
@@ -103,11 +104,12 @@ class ChangeCards:
     _serial: int = 0
     _halted: str = ""
     _posts: KeyedMessages = field(init=False)
+    card_places: InitVar[CardPlaces | None] = None
 
-    def __post_init__(self) -> None:
+    def __post_init__(self, card_places: CardPlaces | None) -> None:
         self.verdicts = VerdictMessages(self.api, self.journal, self.clock, self._find_deciders)
         self._posts = KeyedMessages(self.api, self.journal)
-        self.places = CardPlaces(self.api, self.journal)
+        self.places = card_places or CardPlaces(self.api, self.journal)
 
     def hold(self, run_id: str) -> None:
         """Delay the cards of this run until :meth:`release`, so that its findings are posted first."""
@@ -177,27 +179,21 @@ class ChangeCards:
 
     async def run(self) -> None:
         """Follow the stored changes until cancelled."""
-        kept = await self.journal.recall(FOLLOWED, "serial") or {}
+        kept = await self.journal.recall(value_kinds.SLACK_FOLLOWED, "serial") or {}
         self._serial = int(kept.get("serial", 0))
         self._again = dict.fromkeys(kept.get("again", ()), 0)
         self._halted = str(kept.get("halted", ""))
-        self._waiting = {record.change.id: record for record in await self.journal.list(states=OPEN_STATES, limit=500)}
-        outage = StoreOutage("cards")
-        while True:
-            await give_way(LONGEST)
-            self.wake.clear()  # before the look: what changes meanwhile is looked at right after
-            try:
-                with go_first():
-                    await self.look()
-                await self.verdicts.retire()
-            except JournalDown as error:
-                outage.note(error)
-            except Exception:
-                log.exception("slack.follow.failed")  # the next round may succeed
-            try:
-                await asyncio.wait_for(self.wake.wait(), POLL_INTERVAL)
-            except TimeoutError:
-                continue
+        self._waiting = {
+            record.change.id: record for record in await self.journal.list(states=WAITING_STATES, limit=500)
+        }
+        await poll(
+            "cards", self._update, lambda: POLL_INTERVAL, failed="slack.follow.failed", wake=self.wake, defer=LONGEST
+        )
+
+    async def _update(self) -> None:
+        with go_first():
+            await self.look()
+        await self.verdicts.retire()
 
     async def look(self) -> None:
         """Update the cards of changes that moved on, that failed to update before, or that have expired."""
@@ -205,7 +201,7 @@ class ChangeCards:
         changed = await self.journal.changed_since(self._serial)
         for _, record in changed:
             self._waiting.pop(record.change.id, None)
-            if record.state in OPEN_STATES:
+            if record.state in WAITING_STATES:
                 self._waiting[record.change.id] = record
         over = [key for key, record in self._waiting.items() if is_expired(record, self.clock.now())]
         for key in over:
@@ -224,7 +220,7 @@ class ChangeCards:
         self._serial, self._halted = max([self._serial, *(serial for serial, _ in changed)]), halted
         if (self._serial, tuple(self._again), halted) != before:
             kept = {"serial": self._serial, "again": list(self._again), "halted": halted}
-            await self.journal.replace(FOLLOWED, "serial", kept)
+            await self.journal.replace(value_kinds.SLACK_FOLLOWED, "serial", kept)
 
     async def find_card(self, change: str) -> CardReceipt | None:
         """The card of a change. People may click on one before it is stored where it was posted: that is waited for."""
@@ -320,7 +316,7 @@ class ChangeCards:
         receipt = begun or CardReceipt(self.clock.token())
         message = build_change_card(record, receipt.token, await self.read_context(record))
         if begun is None:
-            await self.journal.replace(TOKEN, receipt.token, {"change": change})
+            await self.journal.replace(value_kinds.SLACK_TOKEN, receipt.token, {"change": change})
             await receipt.keep(self.journal, change)
         posted = await post_or_find(
             self.api, place.channel, f"card:{change}", message, thread=place.ts, retry=begun is not None
@@ -333,28 +329,28 @@ class ChangeCards:
     async def _read_finding(self, record: ChangeRecord) -> Finding | None:
         """What the change was to cure, as it was found. None if that is not kept any more."""
         try:
-            return Finding.model_validate(await self.journal.recall(FINDING, record.change.id))
+            return Finding.model_validate(await self.journal.recall(value_kinds.FINDING, record.change.id))
         except ValidationError:
             return None
 
     async def _post_final_state(self, record: ChangeRecord, receipt: CardReceipt, around: CardContext) -> None:
         """Tell whoever must hear of an end, once: Slack does not notify anybody of an edit."""
         measured = record.state is ChangeState.DONE and record.effect is not Effect.NOT_CHECKED
-        ended = record.state in FINAL_STATES or measured or is_unfinished(record)
+        ended = record.state in UNSUCCESSFUL_STATES or measured or is_unfinished(record)
         if not ended and record.state is not ChangeState.DONE:
             return
         self.mutated()
         told = describe_moment(record, around)
         calls = await self._list_calls(record, receipt, told.wording) if ended else []
         key = f"{record.change.id}:{record.state}:{record.effect}"
-        if not calls or await self.journal.recall(NOTE, key) is not None:
+        if not calls or await self.journal.recall(value_kinds.SLACK_NOTE, key) is not None:
             return
         for number, (thread, hearers) in enumerate(calls):
             message = final_state_message(record, "", told.head, told.next_step, hearers, told.lines_of_call())
             loud = record.state is ChangeState.UNKNOWN and not number
             name = f"note:{key}" + (f":{number}" if number else "")
             await self._posts.put(thread.channel, name, message, thread=thread.ts, broadcast=loud)
-        await self.journal.remember(NOTE, key, {})
+        await self.journal.remember(value_kinds.SLACK_NOTE, key, {})
 
     async def _list_calls(
         self, record: ChangeRecord, receipt: CardReceipt, wording: Wording

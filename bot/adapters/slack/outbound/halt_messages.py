@@ -13,16 +13,17 @@ import structlog
 
 from bot.adapters.slack.errors import CALL_ERRORS, error_code, may_have_succeeded
 from bot.adapters.slack.outbound.api import SlackApi
+from bot.adapters.slack.outbound.polling import poll
 from bot.adapters.slack.outbound.posts import KeyedMessages, message_fingerprint
-from bot.adapters.slack.outbound.store_outage import StoreOutage
 from bot.adapters.slack.outbound.users import find_channel_problem
-from bot.adapters.slack.receipts import HALT, CardReceipt, MessageReceipt, RunThread
+from bot.adapters.slack.receipts import CardReceipt, MessageReceipt, RunThread
 from bot.adapters.slack.views import halt
 from bot.adapters.slack.views.blocks import Message
 from bot.core.change.kill_switch import Standstill
 from bot.engine.change.kill_switch import read_ended_switch
+from bot.engine.ports import value_kinds
 from bot.engine.ports.desks import Desk
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.store import Journal
 
 log = structlog.get_logger()
 
@@ -44,7 +45,7 @@ class ToldChannels:
     @classmethod
     async def of(cls, journal: Journal) -> Self:
         """What was told last."""
-        value = await journal.recall(HALT, "told")
+        value = await journal.recall(value_kinds.SLACK_HALT, "told")
         if value is None:
             return cls()
         return cls(**{**value, "channels": tuple(value["channels"]), "ready": tuple(value["ready"])})
@@ -68,15 +69,7 @@ class HaltMessages:
 
     async def run(self) -> None:
         """Follow the kill switch until cancelled."""
-        outage = StoreOutage("halt")
-        while True:
-            try:
-                await self.look()
-            except JournalDown as error:
-                outage.note(error)
-            except Exception:
-                log.exception("slack.halt.failed")  # the next round may succeed
-            await asyncio.sleep(POLL_INTERVAL)
+        await poll("halt", self.look, lambda: POLL_INTERVAL, failed="slack.halt.failed")
 
     async def look(self, typed_in: str = "") -> None:
         """Tell what is new. `typed_in` is the channel where somebody has just stopped or resumed changes."""
@@ -120,7 +113,7 @@ class HaltMessages:
 
     async def _keep(self, before: ToldChannels, now: ToldChannels) -> None:
         if now != before:
-            await self.journal.replace(HALT, "told", asdict(now))
+            await self.journal.replace(value_kinds.SLACK_HALT, "told", asdict(now))
             self._told = now
 
     async def _put(self, channel: str, key: str, message: Message, *, under: str = "") -> bool:

@@ -18,8 +18,9 @@ from slack_sdk.errors import SlackApiError
 from bot.adapters.slack.errors import error_code
 from bot.adapters.slack.outbound.api import PostedMessage, SlackApi
 from bot.adapters.slack.outbound.call_queue import Urgency
-from bot.adapters.slack.receipts import SHARED, CardReceipt, MessageReceipt, ParentMessage
+from bot.adapters.slack.receipts import CardReceipt, MessageReceipt, ParentMessage
 from bot.adapters.slack.views.blocks import Block, File, Message
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import Journal, JournalDown
 
 
@@ -63,13 +64,13 @@ class KeyedMessages:
 
     async def share(self, channel: str, thread: str, key: str, file: File, said: Block | None = None) -> None:
         """Share a file once per key, in a thread or, if `thread` is empty, in the channel."""
-        known = await self.journal.recall(SHARED, key)
+        known = await self.journal.recall(value_kinds.SLACK_SHARED, key)
         if known is not None and known.get("done"):
             return
         if known is None or not await self.api.shared(channel, thread, file.name):
-            await self.journal.replace(SHARED, key, {"done": False})
+            await self.journal.replace(value_kinds.SLACK_SHARED, key, {"done": False})
             await self.api.upload(channel, thread, file, said)
-        await self.journal.replace(SHARED, key, {"done": True})
+        await self.journal.replace(value_kinds.SLACK_SHARED, key, {"done": True})
 
     @asynccontextmanager
     async def sending(self, key: str, posted: PostedMessage, message: Message) -> AsyncIterator[None]:

@@ -14,12 +14,11 @@ from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.users import SHARED, check_sharing
 from bot.adapters.slack.views.blocks import Message, fallback_text, rich_text_block, text_line, text_run
+from bot.engine.ports import value_kinds
 from bot.engine.ports.store import Journal, JournalDown
 
 log = structlog.get_logger()
 
-SILENT = "slack-silent"
-"""The kind of stored value that says why a channel takes no messages, as far as its people were told."""
 REASONS: Mapping[str, tuple[str, str]] = {
     # Slack's error code, or a word of why the bot does not post there: what is wrong, and the remedy
     "is_archived": ("is archived", "Unarchive it, or set another channel."),
@@ -66,7 +65,7 @@ class SilentChannels:
 
         Returns what is wrong and the remedy, or "" twice. Raises JournalDown.
         """
-        before = str((await self.journal.recall(SILENT, channel) or {}).get("reason") or "")
+        before = str((await self.journal.recall(value_kinds.SLACK_SILENT, channel) or {}).get("reason") or "")
         if not self.api.is_open:
             return REASONS.get(before, ("", ""))
         try:
@@ -84,16 +83,16 @@ class SilentChannels:
         return REASONS.get(reason, ("", ""))
 
     async def _tell_once(self, channel: str, reason: str) -> None:
-        known = await self.journal.recall(SILENT, channel)
+        known = await self.journal.recall(value_kinds.SLACK_SILENT, channel)
         if known is None or known.get("reason") != reason:
             told = await self._tell_owners(channel, reason)
-            await self.journal.replace(SILENT, channel, {"reason": reason if told else ""})
+            await self.journal.replace(value_kinds.SLACK_SILENT, channel, {"reason": reason if told else ""})
 
     async def forget(self, channel: str) -> None:
         """The channel took a message. If it stops again, its owners are told again."""
-        known = await self.journal.recall(SILENT, channel)
+        known = await self.journal.recall(value_kinds.SLACK_SILENT, channel)
         if known is not None and known.get("reason"):
-            await self.journal.replace(SILENT, channel, {"reason": ""})
+            await self.journal.replace(value_kinds.SLACK_SILENT, channel, {"reason": ""})
 
     async def _tell_owners(self, channel: str, reason: str) -> bool:
         """Send each owner one message. Returns False if Slack could not be reached."""

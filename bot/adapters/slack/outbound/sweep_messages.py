@@ -7,7 +7,7 @@ and returns False or None. The digest stays in the store and is posted later.
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import InitVar, dataclass, field
 from typing import TypeVar
 
 import structlog
@@ -21,7 +21,7 @@ from bot.adapters.slack.outbound.posts import KeyedMessages
 from bot.adapters.slack.outbound.silent_channels import SilentChannels
 from bot.adapters.slack.outbound.throttle import EDIT_INTERVAL
 from bot.adapters.slack.outbound.users import check_channel
-from bot.adapters.slack.receipts import SILENCEABLE, MessageReceipt, ParentMessage, RunThread, keep_evidence
+from bot.adapters.slack.receipts import MessageReceipt, ParentMessage, RunThread, keep_evidence
 from bot.adapters.slack.views import digest as words
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import File, Message
@@ -32,6 +32,7 @@ from bot.core.report.request import RunProgress
 from bot.core.sweep.digest import Digest
 from bot.core.sweep.digest_text import ENDED_OR_BETTER
 from bot.core.sweep.sweep import QuietMode, Sweep
+from bot.engine.ports import value_kinds
 from bot.engine.ports.chat import ClaimMessage, MessageLocation, Picture, claim_no_message
 from bot.engine.ports.store import Journal, JournalDown
 
@@ -70,11 +71,12 @@ class SlackSweepMessages:
     _alerts: AlertVerdicts = field(init=False)
     silent: SilentChannels = field(init=False)
     """Tells the owners of sweeps and alerts when their channel takes no messages."""
+    silent_channels: InitVar[SilentChannels | None] = None
 
-    def __post_init__(self) -> None:
+    def __post_init__(self, silent_channels: SilentChannels | None) -> None:
         self._posts = KeyedMessages(self.api, self.journal)
         self._alerts = AlertVerdicts(self.api, self.journal, self.follower)
-        self.silent = SilentChannels(self.api, self.journal)
+        self.silent = silent_channels or SilentChannels(self.api, self.journal)
 
     async def begin(self, sweep: Sweep, run: str, key: str, progress: RunProgress) -> MessageLocation | None:
         """Post the parent message, or edit the one of an earlier attempt. Cards wait for the digest."""
@@ -140,7 +142,9 @@ class SlackSweepMessages:
         await RunThread(posted.channel, posted.ts).keep(self.journal, digest.run)
         await self.follower.verdicts.keep(digest.run, posted, message, verdict, footer, absent=since.absent)
         choices = [[ident, title, list(hosts)] for ident, title, hosts in words.silenceable_findings(digest)]
-        await self.journal.replace(SILENCEABLE, key, {"choices": choices, "channel": posted.channel, "ts": posted.ts})
+        await self.journal.replace(
+            value_kinds.SLACK_SILENCEABLE, key, {"choices": choices, "channel": posted.channel, "ts": posted.ts}
+        )
         files = [File(one.name, one.title, png=one.png, alt=one.alt) for one in pictures]
         below = words.build_digest_thread(sweep, digest, report, self.pages)
         await self._post_thread(posted, key, [*more, *below.messages], [*files, *below.files])

@@ -12,7 +12,7 @@ from slack_sdk.errors import SlackApiError
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.outbound.api import PostedMessage, SlackApi
 from bot.adapters.slack.outbound.posts import edit_if_changed, message_fingerprint
-from bot.adapters.slack.receipts import OPEN_VERDICTS, CardReceipt, ParentMessage, RunThread
+from bot.adapters.slack.receipts import CardReceipt, ParentMessage, RunThread
 from bot.adapters.slack.views.blocks import Block, Message, split_into_messages
 from bot.adapters.slack.views.next_step import Deciders, Since
 from bot.adapters.slack.views.outcome import add_outcomes, read_verdict, tells_harm
@@ -24,6 +24,7 @@ from bot.core.text import format_first_names
 from bot.core.timestamps import format_timestamp, parse_timestamp
 from bot.engine.change.kill_switch import read_halt
 from bot.engine.message_quota import HOUR
+from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import Journal
 
@@ -290,8 +291,8 @@ class VerdictMessages:
         return f"{self.api.me.url.rstrip('/')}/archives/{posted.channel}/p{posted.ts.replace('.', '')}{reply}"
 
     async def _open(self) -> dict[str, Mapping[str, Any]]:
-        kept = await self.journal.recall(OPEN_VERDICTS, "runs") or {}
+        kept = await self.journal.recall(value_kinds.SLACK_OPEN, "runs") or {}
         return {entry["run"]: entry for entry in kept.get("runs", ())}
 
     async def _keep_open(self, runs: Mapping[str, Mapping[str, Any]]) -> None:
-        await self.journal.replace(OPEN_VERDICTS, "runs", {"runs": list(runs.values())[-MAX_OPEN:]})
+        await self.journal.replace(value_kinds.SLACK_OPEN, "runs", {"runs": list(runs.values())[-MAX_OPEN:]})

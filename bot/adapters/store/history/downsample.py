@@ -17,10 +17,10 @@ from bot.adapters.store import tables as small
 from bot.adapters.store.history import series, tables
 from bot.adapters.store.history.rows import upsert_rows
 from bot.adapters.store.times import to_microseconds
-from bot.adapters.store.value_kinds import EXPIRING_KINDS
 from bot.adapters.store.write_lock import Transactions
 from bot.core.faults.fault import ENDED_STAGES
 from bot.core.trends.retention import DAY, HOUR, Retention, downsample_points, floor_to_step
+from bot.engine.ports.value_kinds import EXPIRING_KINDS
 
 ROWS_PER_TRANSACTION = 5_000
 """Most rows deleted in one transaction."""

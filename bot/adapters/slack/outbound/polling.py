@@ -1,0 +1,41 @@
+"""Runs the loops that keep Slack messages in sync with the store."""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+
+import structlog
+
+from bot.adapters.slack.outbound.store_outage import StoreOutage
+from bot.engine.ports.store import JournalDown
+from bot.engine.right_of_way import give_way
+
+log = structlog.get_logger()
+
+
+async def poll(
+    name: str,
+    update: Callable[[], Awaitable[None]],
+    interval: Callable[[], float | None],
+    *,
+    failed: str,
+    wake: asyncio.Event | None = None,
+    defer: float = 0.0,
+) -> None:
+    """Call `update` until cancelled, every `interval()` seconds (None: never) and whenever `wake` is set.
+
+    An error is logged as the event `failed`, and the next round retries. Each round first waits up to `defer` seconds
+    for more urgent work.
+    """
+    outage, wake = StoreOutage(name), wake or asyncio.Event()
+    while True:
+        await give_way(defer)
+        wake.clear()  # before the update, so that a wake-up during it starts another round
+        try:
+            await update()
+        except JournalDown as error:
+            outage.note(error)
+        except Exception:
+            log.exception(failed)
+        with suppress(TimeoutError):
+            await asyncio.wait_for(wake.wait(), interval())

@@ -1,0 +1,68 @@
+"""Declares every kind of value in the journal's key-value store: its stored name, its model and its lifetime.
+
+An expiring value is deleted `retention.runs` after it was last set, so its reader must cope without it. The model is
+the class or the JSON keys of the value. It is only named here, because most models belong to higher layers.
+"""
+
+from bot.core.change.kill_switch import KILL_SWITCH_KEY
+
+EXPIRING_KINDS: dict[str, str] = {}
+"""The kinds that expire together with the runs, each with its description."""
+PERMANENT_KINDS: dict[str, str] = {}
+"""The kinds that are kept forever, each with its description."""
+
+
+def _expiring(name: str, model: str, purpose: str) -> str:
+    EXPIRING_KINDS[name] = f"{model}: {purpose}"
+    return name
+
+
+def _permanent(name: str, model: str, purpose: str) -> str:
+    PERMANENT_KINDS[name] = f"{model}: {purpose}"
+    return name
+
+
+ALERT_GROUP = _expiring("alert-group", "AlertGroup", "a group of alerts; once expired, it gets a new message")
+ALERT_REPORT = _expiring("alert-report", "{report}", "a diagnosis to post; empty once it is posted")
+ASSISTANT_QUESTION = _expiring("assistant-question", "{person}", "a request, counted for the hourly limit")
+FINDING = _expiring("finding", "Finding", "the evidence that the effect of a change is compared with")
+NOTICES = _expiring("notices", "NoticeState", "who was asked to approve a change, and when")
+ROLLOUT = _expiring("rollout", "{changes, findings, ended}", "the changes for the other hosts of a change")
+RUN = _expiring("run", "{params} or {path}", "how to repeat a run when the effect of its change is checked")
+SLACK_EVIDENCE = _expiring("slack-evidence", "{report}", "the report behind the evidence button")
+SLACK_HARM = _expiring("slack-harm", "{run}", "which run's message shows the diagnosis of an alert")
+SLACK_INBOX = _expiring("slack-inbox", "Job", "a click or command, to recognise a redelivery")
+SLACK_NOTICE = _expiring("slack-notice", "PostedMessage", "the message that asked somebody to approve")
+SLACK_PACE = _expiring("slack-pace", "{seconds}", "the duration of the last run over this many hosts")
+SLACK_PARENT = _expiring("slack-parent", "PostedMessage, {run}", "where to report that a run was interrupted")
+SLACK_POST = _expiring("slack-post", "MessageReceipt", "the message of a digest or an alert, for edits")
+SLACK_SAID = _expiring("slack-said", "{key, title, lines, links}", "the text of an alert's message, for edits")
+SLACK_SHARED = _expiring("slack-shared", "{done}", "whether a file was uploaded to a thread")
+SLACK_SILENCEABLE = _expiring("slack-silenceable", "{choices, channel, ts}", "what a digest's button can silence")
+SLACK_VERDICT = _expiring("slack-verdict", "ParentMessage", "the message of a run, edited when it is fixed")
+SWEEP_EVIDENCE = _expiring("sweep-evidence", "{run, report}", "the report of a digest that is not posted yet")
+THREAD = _expiring("thread", "RunThread", "the thread of a run, where its cards are posted")
+UPKEEP_TOLD = _expiring("upkeep-told", "{heard}", "who got a maintenance reminder; once expired, it is repeated")
+
+ALERT_INBOX = _permanent("alert-inbox", "a webhook delivery", "a fixed number of reused slots")
+ALERT_INDEX = _permanent("alert-index", "InboxIndex", "the alerts in progress")
+BACKUP = _permanent("backup", "the last backup", "for `netdiag doctor`")
+CARD = _permanent("card", "CardReceipt", "the card of a change, so that its buttons keep working")
+EFFECT = _permanent("effect", "{owner, at}", "who checked the effect of a change, so that it is checked once")
+HALT = _permanent(KILL_SWITCH_KEY[0], "KillSwitch", "the kill switch, and the last one that was cleared")
+HEALTH = _permanent("health", "{at}", "written to test that the store is writable")
+POLICY = _permanent("policy", "a version", "the last access policy, and the versions whose text is in the log")
+POSTS = _permanent("posts", "{key: time}", "a channel's or approver's messages of the last hour")
+RUNNING = _permanent("running", "RunningBot", "the last bot's configuration, for `netdiag doctor --running`")
+SLACK_FOLLOWED = _permanent("slack-followed", "{serial, again, halted} or {open}", "where the loops resume")
+SLACK_HALT = _permanent("slack-halt", "ToldChannels", "the channels that were notified of the kill switch")
+SLACK_INBOX_OPEN = _permanent("slack-inbox-open", "OpenJobs", "each bot's unfinished jobs")
+SLACK_NOTE = _permanent("slack-note", "{}", "marks a posted outcome, so that it is posted once")
+SLACK_NOTICES = _permanent("slack-notices", "{fault}", "whether Slack refuses direct messages")
+SLACK_OPEN = _permanent("slack-open", "{runs}", "the newest messages that still report a fault")
+SLACK_SILENT = _permanent("slack-silent", "{reason}", "why a channel rejects messages, so its owner is notified once")
+SLACK_TOKEN = _permanent("slack-token", "{change}", "the change behind a card's button")
+SWEEP = _permanent("sweep", "a time and a schedule", "how far a sweep has run, to detect missed runs")
+SWEEP_STOPPED = _permanent("sweep-stopped", "{sweep: message}", "the invalid sweeps that were reported")
+UPKEEP = _permanent("upkeep", "{key: time} or the reminders", "the maintenance that is due, and since when")
+WORKER = _permanent("worker", "{owner, at}", "the heartbeat of the process that applies changes")
