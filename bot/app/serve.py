@@ -138,8 +138,8 @@ async def _run_parts(  # noqa: PLR0917 - as for `run_bot`
         bot=name,
         parts=parts,
     )
-    keeper = Scheduler(app.sweeping(front.herald, painter))
-    front.attach(sweeps=SweepCommands(keeper.bench, lambda: keeper))
+    scheduler = Scheduler(app.sweeping(front.herald, painter))
+    front.attach(sweeps=SweepCommands(scheduler.bench, lambda: scheduler))
     intake = AlertWorker(
         app.desk,
         app.journal,
@@ -169,7 +169,7 @@ async def _run_parts(  # noqa: PLR0917 - as for `run_bot`
         serve_http(app, policy, front, intake, checks, http, upkeep=upkeep),
         asyncio.TaskGroup() as tasks,
     ):
-        busy = [tasks.create_task(start_when_ready(work, ready)) for work in (keeper.run, intake.run, upkeep.run)]
+        busy = [tasks.create_task(start_when_ready(work, ready)) for work in (scheduler.run, intake.run, upkeep.run)]
         applying = tasks.create_task(app.remedy.drive())
         busy.append(applying)
         loops = [tasks.create_task(app.files.run(reload))]

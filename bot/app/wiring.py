@@ -261,8 +261,8 @@ async def open_app(
     clock = SystemClock()
     if not create:
         refuse_leftover(settings)
-    catalog, deeds = LazyMapping(probes.catalog), LazyMapping(actions.catalog)
-    hosts, books = open_fleet_files(settings, catalog, deeds, service=service, typed=typed)
+    catalog, action_catalog = LazyMapping(probes.catalog), LazyMapping(actions.catalog)
+    hosts, books = open_fleet_files(settings, catalog, action_catalog, service=service, typed=typed)
     policy = FilePolicy(settings.own_files)
     if service:
         hosts.begin()
@@ -283,14 +283,14 @@ async def open_app(
         shell=CountingShell(shell, meter, "change"),
         clock=clock,
         inventory=listed,
-        actions=deeds,
+        actions=action_catalog,
         playbooks=playbooks,
         observer=observer,
         paths=PathService(listed, playbooks, observer, clock, settings.concurrency),
     )
     plans = FileSweepConfig(settings.own_files, inventory, playbooks, policy.policy)
-    annals = FaultHistory(journal.history, clock, plans)
-    desk = DeskService(inventory, playbooks, observer, journal, remedy, clock, settings.concurrency, annals)
+    fault_history = FaultHistory(journal.history, clock, plans)
+    desk = DeskService(inventory, playbooks, observer, journal, remedy, clock, settings.concurrency, fault_history)
     alerts, on_call = FileAlerts(settings.own_files), FileOnCall(settings.own_files, policy.policy)
     try:
         yield App(
@@ -305,7 +305,7 @@ async def open_app(
             meter,
             policy,
             plans,
-            annals,
+            fault_history,
             on_call,
             alerts,
             FileWatcher([hosts, books, policy, plans, alerts, on_call]),

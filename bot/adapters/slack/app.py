@@ -36,7 +36,7 @@ from bot.adapters.slack.outbound.sweep_messages import SlackSweepMessages
 from bot.adapters.slack.outbound.users import SlackDirectory
 from bot.adapters.slack.session import CallObserver, clean_environment
 from bot.adapters.slack.socket_mode import SocketConnection
-from bot.adapters.slack.views import answers as talk
+from bot.adapters.slack.views import answers
 from bot.core.audit import ChainHead
 from bot.engine.change.notices import NoticeService
 from bot.engine.comeback import Comeback, Pauses
@@ -106,7 +106,7 @@ class SlackFront:
         desk: Desk,
         journal: Journal,
         clock: Clock,
-        catalog: talk.Catalog,
+        catalog: answers.Catalog,
         directory: SlackDirectory,
         head: ReadHead = _no_head,
         status: ReadStatus = _no_status,
@@ -120,32 +120,32 @@ class SlackFront:
         self._anchor = AuditAnchor(api, head, self._tuning.audit_channel)
         find_user = notices.find_slack_id if notices else lambda _person: ""
         places = CardPlaces(api, journal, self._tuning.audit_channel, find_user, parts.channels)
-        self._follower = ChangeCards(api, journal, clock, mutated=self._anchor.want, card_places=places)
-        self._notices = ApproverNotices(api, journal, clock, notices, self._follower.refresh) if notices else None
-        self._follower.context = self._notices  # the two call each other
-        self._runs = DiagnosisCommands(api, desk, journal, self._follower, name=name, pages=self._tuning.pages)
-        self._clicks = ClickHandler(api, desk, journal, directory, self._follower, clock)
+        self._cards = ChangeCards(api, journal, clock, mutated=self._anchor.want, card_places=places)
+        self._notices = ApproverNotices(api, journal, clock, notices, self._cards.refresh) if notices else None
+        self._cards.context = self._notices  # the two call each other
+        self._runs = DiagnosisCommands(api, desk, journal, self._cards, name=name, pages=self._tuning.pages)
+        self._clicks = ClickHandler(api, desk, journal, directory, self._cards, clock)
         self._halts = HaltMessages(api, journal, desk)
-        self._orders = SlackSweepCommands(
+        self._sweep_commands = SlackSweepCommands(
             directory, clock, silences=parts.silences, changes=desk, name=name, halted=self._halts.look
         )
-        self._questions = QueryCommands(
+        self._queries = QueryCommands(
             journal,
             clock,
             catalog,
             head,
             self._status_lines,
-            self._orders,
+            self._sweep_commands,
             name,
             parts.states,
             self._notices,
             parts.by_hand,
         )
-        self._almanac = HistoryPictures(api, journal, parts.picture)
+        self._history_pictures = HistoryPictures(api, journal, parts.picture)
         self._timelines = TimelineCommand(api, journal, parts.timeline)
-        self.herald = SlackSweepMessages(api, journal, self._follower, self._tuning.pages, silent_channels=parts.silent)
+        self.herald = SlackSweepMessages(api, journal, self._cards, self._tuning.pages, silent_channels=parts.silent)
         """Posts the messages of sweeps and alerts while the front end runs."""
-        wishes = WishCommands(api, desk, journal, directory, self._follower, catalog)
+        wishes = WishCommands(api, desk, journal, directory, self._cards, catalog)
         handlers = {
             "wish": wishes.ask,
             "targets": wishes.list_targets,
@@ -179,13 +179,13 @@ class SlackFront:
 
         Any other argument that is given replaces that field of `SlackParts`.
         """
-        self._orders.sweeps = sweeps or self._orders.sweeps
-        self._orders.silences = silences or self._orders.silences
-        self._almanac.picture = picture or self._almanac.picture
-        self._questions.states = states or self._questions.states
-        self._questions.by_hand = by_hand or self._questions.by_hand
+        self._sweep_commands.sweeps = sweeps or self._sweep_commands.sweeps
+        self._sweep_commands.silences = silences or self._sweep_commands.silences
+        self._history_pictures.picture = picture or self._history_pictures.picture
+        self._queries.states = states or self._queries.states
+        self._queries.by_hand = by_hand or self._queries.by_hand
         self._timelines.read = timeline or self._timelines.read
-        self._follower.places.rank = channels or self._follower.places.rank
+        self._cards.places.rank = channels or self._cards.places.rank
 
     async def run(self, stop: asyncio.Event, ready: asyncio.Event | None = None) -> None:
         """Serve until `stop` is set. `ready` is set at Slack's first hello.
@@ -230,7 +230,7 @@ class SlackFront:
     async def send_directly(self, user: str, title: str, lines: Sequence[str]) -> bool:
         """Send somebody a direct message. Returns whether Slack took it."""
         try:
-            await self._api.post_directly(user, talk.short_answer(title, *lines))
+            await self._api.post_directly(user, answers.short_answer(title, *lines))
         except CALL_ERRORS as error:
             log.warning("slack.direct.untold", user=user, fault=error_code(error))
             return False
@@ -287,7 +287,7 @@ class SlackFront:
                 await asyncio.sleep(self._tuning.pauses.first)
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self._keep_resuming())
-            for work in (self._follower, self._halts, self._notices, self._anchor if self._anchor.channel else None):
+            for work in (self._cards, self._halts, self._notices, self._anchor if self._anchor.channel else None):
                 if work is not None:
                     tasks.create_task(work.run())
             for slow, many in ((True, self._tuning.runs_at_once), (False, self._tuning.clicks_at_once)):
@@ -318,7 +318,7 @@ class SlackFront:
 
     async def _answer_query(self, job: Job) -> None:
         where, command = from_body(job.body)
-        refusal = await self._questions.refuse_guest(command, where.actor)
+        refusal = await self._queries.refuse_guest(command, where.actor)
         if refusal is not None:
             await send_answer(self._api, where, refusal, key=f"ask:{job.key}")
             return
@@ -326,16 +326,16 @@ class SlackFront:
             await self._timelines.show(where, command, job.key)
             return
         if command.word is CommandWord.FORM:
-            message = talk.ask_for_target(self._tuning.name)
+            message = answers.ask_for_target(self._tuning.name)
         else:
-            message = await self._questions.answer(command, where.actor)
+            message = await self._queries.answer(command, where.actor)
         await send_answer(self._api, where, message, key=f"ask:{job.key}")
         if command.word is CommandWord.HISTORY:
-            await self._almanac.show(where, command.target, job.key)
+            await self._history_pictures.show(where, command.target, job.key)
 
     async def _run_command(self, job: Job) -> None:
         where, command = from_body(job.body)
-        message = await self._orders.carry(command, where.actor, where.channel)
+        message = await self._sweep_commands.carry(command, where.actor, where.channel)
         private = bool(job.body.get("private")) and bool(where.respond)  # the button was on an answer to this person
         if not (private and await self._api.respond(where.respond, message, where.thread, replace=True)):
             await send_answer(self._api, where, message, key=f"order:{job.key}")
@@ -345,13 +345,13 @@ class SlackFront:
     async def _send_text(self, job: Job) -> None:
         where, _ = from_body(job.body)
         back = job.body.get("back")
-        message = talk.ask_back(**back) if back else talk.short_answer(job.body["title"], *job.body["lines"])
+        message = answers.ask_back(**back) if back else answers.short_answer(job.body["title"], *job.body["lines"])
         await send_answer(self._api, where, message, key=f"say:{job.key}")
 
     async def _publish_home(self, job: Job) -> None:
         where, _ = from_body(job.body)
         try:
-            await self._api.client.views_publish(user_id=where.user, view=await self._questions.home(where.actor))
+            await self._api.client.views_publish(user_id=where.user, view=await self._queries.home(where.actor))
         except CALL_ERRORS as error:
             log.warning("slack.home.lost", user=where.user, fault=error_code(error))
 

@@ -188,7 +188,7 @@ class SlackSession:
         self._session: aiohttp.ClientSession | None = None
         self._client: CountedClient | None = None
         self._me: BotIdentity | None = None
-        self._lacking: ConfigError | None = None
+        self._scope_error: ConfigError | None = None
         """Which scopes the bot token lacks, with the remedy. Only what needs them does not work."""
         self._checked = self._app_checked = -inf
         self._app_refused = ""
@@ -220,9 +220,9 @@ class SlackSession:
         except ConfigError:
             await self.close()
             raise
-        if self._lacking:
+        if self._scope_error:
             await self.close()
-            raise self._lacking
+            raise self._scope_error
         return self.me
 
     async def open_web_api(self) -> None:
@@ -236,7 +236,7 @@ class SlackSession:
         client.called, client.queue = self._called, self.queue
         try:
             answer = await self._client.auth_test()
-            self._lacking = _explain_missing_scopes(answer)
+            self._scope_error = _explain_missing_scopes(answer)
             organisation = answer.get("enterprise_id") or ""
             self._me = BotIdentity(
                 organisation if answer.get("is_enterprise_install") else answer.get("team_id", ""),
@@ -263,13 +263,13 @@ class SlackSession:
         if self.queue.now() - self._checked >= CHECK_INTERVAL or self.client.refused:
             self._checked = -inf  # until there is an answer: whoever asks may give up before
             try:
-                self._lacking = _explain_missing_scopes(await self.client.api_call("auth.test", patience=0))
+                self._scope_error = _explain_missing_scopes(await self.client.api_call("auth.test", patience=0))
             except CALL_ERRORS as error:
                 if is_outage(error):
                     return f"Slack's Web API does not answer: {error_code(error)}"
             self._checked = self.queue.now()
         refused = self.client.refused
-        return str(_token_error(BOT_TOKEN, refused) if refused else self._lacking or "")
+        return str(_token_error(BOT_TOKEN, refused) if refused else self._scope_error or "")
 
     async def find_app_trouble(self) -> str:
         """Why Slack gives the bot no connection, if it refuses the app-level token; else "". Seldom asks Slack."""

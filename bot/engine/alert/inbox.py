@@ -114,7 +114,7 @@ class AlertInbox:
     """
 
     def __init__(self, journal: Journal, room: int = MAX_WAITING) -> None:
-        self._journal, self._room = journal, room
+        self._journal, self._capacity = journal, room
         self._index = InboxIndex()
         """As it was when it was last read."""
         self.turn: int | None = None
@@ -159,7 +159,7 @@ class AlertInbox:
 
         def add(values: Values) -> Values:
             index = InboxIndex.model_validate(values.get(INDEX_KEY, {}))
-            slot = next((number for number in range(self._room) if number not in index.slots), None)
+            slot = next((number for number in range(self._capacity) if number not in index.slots), None)
             if slot is None:
                 raise AlertInboxFull
             index = index.model_copy(update={"slots": (*index.slots, slot)})

@@ -66,16 +66,16 @@ class AlertWorker:
     """The groups that this process works on."""
     _summing_up: "asyncio.Task[bool] | None" = field(init=False, default=None)
     """Tells what the hourly limit holds back. The chat may put that off for minutes, and new alerts must not wait."""
-    _shelf: AlertGroups = field(init=False)
+    _groups: AlertGroups = field(init=False)
     _messages: AlertMessages = field(init=False)
     _looks: AlertDiagnoser = field(init=False)
 
     def __post_init__(self) -> None:
         self.intake = AlertInbox(self.journal)
-        self._shelf, quota = AlertGroups(self.intake), MessageQuota(self.journal)
-        self._messages = AlertMessages(self._shelf, quota, self.herald, self.clock, self.routes, self.meter)
+        self._groups, quota = AlertGroups(self.intake), MessageQuota(self.journal)
+        self._messages = AlertMessages(self._groups, quota, self.herald, self.clock, self.routes, self.meter)
         self._looks = AlertDiagnoser(
-            self._shelf, self.desk, self.journal, self.herald, self.clock, self.routes, self.meter, self.shown,
+            self._groups, self.desk, self.journal, self.herald, self.clock, self.routes, self.meter, self.shown,
             partial(self._messages.claim, critical=True),
         )  # fmt: skip
 
@@ -111,12 +111,12 @@ class AlertWorker:
 
     async def _repeat_work(self) -> None:
         """Process alerts again and again. If the store is down or a file invalid, log it once and go on."""
-        patience = RetryPauses()
+        retries = RetryPauses()
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self._keep_work())
             while True:
                 self.wake.clear()
-                await self.guarded(partial(self._work_on, tasks, patience))
+                await self.guarded(partial(self._work_on, tasks, retries))
                 with suppress(TimeoutError):
                     async with asyncio.timeout(self.pause):
                         await self.wake.wait()
@@ -128,11 +128,11 @@ class AlertWorker:
             with suppress(JournalDown):  # the loop says so
                 await self.intake.claim(self.bot, self.clock.now())
 
-    async def _work_on(self, tasks: asyncio.TaskGroup, patience: RetryPauses) -> None:
+    async def _work_on(self, tasks: asyncio.TaskGroup, retries: RetryPauses) -> None:
         """Make one pass over everything that waits, if this bot works on the alerts."""
         if await self.intake.claim(self.bot, self.clock.now()):
             await self._take_deliveries()
-            await self._start_groups(tasks, patience)
+            await self._start_groups(tasks, retries)
 
     async def settle(self) -> None:
         """Make one pass over everything that waits, one after the other (for tests and callers without a loop)."""
@@ -175,7 +175,7 @@ class AlertWorker:
     ) -> Sequence[str]:
         """Add a delivery to one group. Returns the names of the groups that now have work left."""
         name, resolved = alert_group_id(delivery, channel), await self.addresses.find(told, self.inventory)
-        async with self._shelf.lock(name):
+        async with self._groups.lock(name):
             known, now = await self.intake.group(name), self.clock.now()
             group = apply_delivery(
                 known,
@@ -206,25 +206,25 @@ class AlertWorker:
 
     # --- processing of groups ------------------------------------------------------------------------------------
 
-    async def _start_groups(self, tasks: asyncio.TaskGroup, patience: RetryPauses) -> None:
+    async def _start_groups(self, tasks: asyncio.TaskGroup, retries: RetryPauses) -> None:
         index, at_work = await self.intake.index(), self._at_work
-        patience.forget(set(index.groups))
+        retries.forget(set(index.groups))
         now = asyncio.get_running_loop().time()
         for name in [name for name, task in at_work.items() if task.done()]:
             del at_work[name]
         for name in index.groups:
-            if len(at_work) < MAX_CONCURRENT and name not in at_work and patience.ready(name, now):
-                at_work[name] = tasks.create_task(self._run_group(name, patience))
+            if len(at_work) < MAX_CONCURRENT and name not in at_work and retries.ready(name, now):
+                at_work[name] = tasks.create_task(self._run_group(name, retries))
         if self._summing_up is None or self._summing_up.done():
             self._summing_up = tasks.create_task(self.guarded(self._messages.sum_up))
 
-    async def _run_group(self, name: str, patience: RetryPauses) -> None:
+    async def _run_group(self, name: str, retries: RetryPauses) -> None:
         async def work() -> None:
             if not await self._process_group(name):
-                patience.wait(name, asyncio.get_running_loop().time())
+                retries.wait(name, asyncio.get_running_loop().time())
 
         if not await self.guarded(work):
-            patience.wait(name, asyncio.get_running_loop().time())
+            retries.wait(name, asyncio.get_running_loop().time())
         self.wake.set()
 
     async def _process_group(self, name: str) -> bool:
@@ -241,7 +241,7 @@ class AlertWorker:
         group = await self.intake.group(name) or group
         if group.ts and group.shown != alert_message_hash(group):
             await self._messages.say(name, group)
-        async with self._shelf.lock(name):
+        async with self._groups.lock(name):
             group = await self.intake.group(name) or group
             if is_group_settled(group):
                 await self.intake.close(name)

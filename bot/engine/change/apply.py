@@ -11,7 +11,7 @@ import asyncio
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
-from bot.core.change import host_answer as said
+from bot.core.change import host_answer
 from bot.core.change.approval import (
     ChangeOutcome,
     ChangeRecord,
@@ -71,9 +71,9 @@ async def apply_change(bench: ChangeContext, change: str) -> ChangeRecord | Post
     if left := seconds_until_ready(record, bench.clock.now()):
         return Postponed(record, explain_rest(record, left), again=left)
     host = bench.host(record.change.host)
-    standings, ground = await bench.standings(record), await bench.ground(host)
+    standings, conditions = await bench.standings(record), await bench.ground(host)
     claimed = await bench.journal.transact(
-        change, lambda at: claim_change(at, standings, _at_this_moment(bench, ground), owner=bench.owner)
+        change, lambda at: claim_change(at, standings, _at_this_moment(bench, conditions), owner=bench.owner)
     )
     if isinstance(claimed, Declined):
         return Postponed(claimed.record, claimed.reason)
@@ -82,71 +82,73 @@ async def apply_change(bench: ChangeContext, change: str) -> ChangeRecord | Post
     return await _send_change(bench, claimed.record, host)
 
 
-async def _send_change(bench: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:
+async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:
     change = record.change
-    met = await _check_host_identity(bench, host, change)
+    met = await _check_host_identity(context, host, change)
     if isinstance(met, str):
-        return await _release_change(bench, record, met)
-    written = await _write_intent(bench, record, host)
+        return await _release_change(context, record, met)
+    written = await _write_intent(context, record, host)
     if isinstance(written, Postponed) or written.state is not ChangeState.INTENT:
         return written
-    if ended := met or await _ask_kill_switch(bench):
-        return await store_outcome(bench, written, ended)
-    nonce, began = bench.clock.token(), parse_timestamp(written.intent_at or "")
-    program = compose_apply_program(change, nonce=nonce, now=int(began.timestamp()), layout=bench.layout)
-    output = await bench.shell.run(host, program, deadline=longest_duration(change, bench.layout), max_bytes=MAX_BYTES)
+    if ended := met or await _ask_kill_switch(context):
+        return await store_outcome(context, written, ended)
+    nonce, began = context.clock.token(), parse_timestamp(written.intent_at or "")
+    program = compose_apply_program(change, nonce=nonce, now=int(began.timestamp()), layout=context.layout)
+    output = await context.shell.run(
+        host, program, deadline=longest_duration(change, context.layout), max_bytes=MAX_BYTES
+    )
     heard = interpret_output(output, nonce, change)
-    if isinstance(output, ProgramOutput) and output.timed_out and isinstance(heard, said.NoAnswer):
-        heard = said.UnderWay(int(longest_duration(change, bench.layout)))
-    if isinstance(heard, said.Applied):
-        return await store_outcome(bench, written, await confirm_change(bench, host, change))
-    return await store_outcome(bench, written, outcome_of_answer(heard, change))
+    if isinstance(output, ProgramOutput) and output.timed_out and isinstance(heard, host_answer.NoAnswer):
+        heard = host_answer.UnderWay(int(longest_duration(change, context.layout)))
+    if isinstance(heard, host_answer.Applied):
+        return await store_outcome(context, written, await confirm_change(context, host, change))
+    return await store_outcome(context, written, outcome_of_answer(heard, change))
 
 
-async def _write_intent(bench: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:
+async def _write_intent(context: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:
     """Judge the approval again and store the intent. Any other state than INTENT means: send nothing.
 
     The host took its time to answer. People, policy and freeze windows may have changed since the claim.
     """
     try:
-        standings, ground = await bench.standings(record), await bench.ground(host)
+        standings, conditions = await context.standings(record), await context.ground(host)
     except ConfigError as error:
-        return await _release_change(bench, record, str(error))
+        return await _release_change(context, record, str(error))
 
     def decide(at: ChangeRecord) -> Decision:
-        now = _at_this_moment(bench, ground)
+        now = _at_this_moment(context, conditions)
         deadline = now.now + timedelta(seconds=START_WITHIN + MAX_SKEW)
         return record_intent(at, now, fence=record.fence, deadline=deadline, standings=standings)
 
-    written = await bench.journal.transact(record.change.id, decide)
+    written = await context.journal.transact(record.change.id, decide)
     if not isinstance(written, Declined):
         return written.record
     if written.record.state is not ChangeState.CLAIMED or written.record.fence != record.fence:
         return Postponed(written.record, written.reason)  # denied meanwhile, or claimed by another process
-    return await _release_change(bench, record, written.reason)
+    return await _release_change(context, record, written.reason)
 
 
-async def _ask_kill_switch(bench: ChangeContext) -> ChangeOutcome | None:
+async def _ask_kill_switch(context: ChangeContext) -> ChangeOutcome | None:
     """The outcome if the kill switch was set after the intent: the last moment at which nothing was sent yet."""
-    halted = await bench.journal.halted()
+    halted = await context.journal.halted()
     words = f"nothing was sent: stopped by the kill switch: {halted}"
     return ChangeOutcome(ChangeState.FAILED, words) if halted else None
 
 
-def _at_this_moment(bench: ChangeContext, ground: Conditions) -> Conditions:
+def _at_this_moment(context: ChangeContext, conditions: Conditions) -> Conditions:
     """The conditions with the time of the transaction that asks: it may have waited for others."""
-    return replace(ground, now=bench.clock.now())
+    return replace(conditions, now=context.clock.now())
 
 
-async def _check_host_identity(bench: ChangeContext, host: Host, change: Change) -> str | ChangeOutcome | None:
+async def _check_host_identity(context: ChangeContext, host: Host, change: Change) -> str | ChangeOutcome | None:
     """Contact the host before anything is risked, and check that it is the host that the evidence came from.
 
     Returns None if it is; the reason if it cannot be used now (tried again later); or the outcome if it never can be.
     """
-    nonce = bench.clock.token()
+    nonce = context.clock.token()
     hello = f"printf 'netdiag-hello %s\\n' {nonce}\n"
     deadline = SLOW_LOGIN + HELLO_DEADLINE
-    output = await bench.shell.run(host, hello, deadline=deadline, max_bytes=4096, silence=HELLO_DEADLINE)
+    output = await context.shell.run(host, hello, deadline=deadline, max_bytes=4096, silence=HELLO_DEADLINE)
     if isinstance(output, HostFailure):
         return f"{host.name} cannot be reached: {output.reason}"
     if output.status != 0 or f"netdiag-hello {nonce}".encode() not in output.stdout:
@@ -157,17 +159,17 @@ async def _check_host_identity(bench: ChangeContext, host: Host, change: Change)
     return None
 
 
-async def _release_change(bench: ChangeContext, record: ChangeRecord, why: str) -> ChangeRecord | Postponed:
+async def _release_change(context: ChangeContext, record: ChangeRecord, why: str) -> ChangeRecord | Postponed:
     words = f"{why}; nothing was sent, trying again until {record.change.expires}"
-    back = await bench.journal.transact(
-        record.change.id, lambda at: release_claim(at, bench.clock.now(), fence=record.fence, why=words)
+    back = await context.journal.transact(
+        record.change.id, lambda at: release_claim(at, context.clock.now(), fence=record.fence, why=words)
     )
     return Postponed(back.record, why)
 
 
 async def confirm_change(bench: ChangeContext, host: Host, change: Change) -> ChangeOutcome:
     """Check over a new connection that the host accepts logins and the change holds. Only this disarms the revert."""
-    heard: said.HostAnswer = said.NoAnswer("not asked")
+    heard: host_answer.HostAnswer = host_answer.NoAnswer("not asked")
     loop = asyncio.get_running_loop()
     until = loop.time() + change.confirm_within
     for attempt in range(MAX_CONFIRM_ATTEMPTS):
@@ -179,55 +181,55 @@ async def confirm_change(bench: ChangeContext, host: Host, change: Change) -> Ch
         allowed = max(LAST_ATTEMPT, until - loop.time() - LAST_ATTEMPT)
         output = await bench.shell.run(host, program, deadline=allowed, max_bytes=MAX_BYTES, fresh=True)
         heard = interpret_output(output, nonce, change)
-        if not isinstance(heard, said.NoAnswer | said.RefusedOnHost):
+        if not isinstance(heard, host_answer.NoAnswer | host_answer.RefusedOnHost):
             break
     return outcome_of_answer(heard, change, confirming=True)
 
 
-def interpret_output(output: ProgramOutput | HostFailure, nonce: str, change: Change) -> said.HostAnswer:
+def interpret_output(output: ProgramOutput | HostFailure, nonce: str, change: Change) -> host_answer.HostAnswer:
     """Parse the answer of a host. An answer from another host, or no answer, is NoAnswer."""
     if isinstance(output, HostFailure):
-        return said.NoAnswer(output.reason)
+        return host_answer.NoAnswer(output.reason)
     if output.host_key != change.host_key:
-        return said.NoAnswer(f"another host answered (key {output.host_key})")
-    heard = said.parse_answer(output.stdout, output.status, nonce, change.plan)
-    if isinstance(heard, said.RefusedOnHost) and not output.root and output.root_reason:
-        return said.RefusedOnHost(heard.code, f"{heard.reason} (not root: {output.root_reason})")
+        return host_answer.NoAnswer(f"another host answered (key {output.host_key})")
+    heard = host_answer.parse_answer(output.stdout, output.status, nonce, change.plan)
+    if isinstance(heard, host_answer.RefusedOnHost) and not output.root and output.root_reason:
+        return host_answer.RefusedOnHost(heard.code, f"{heard.reason} (not root: {output.root_reason})")
     return heard
 
 
-def outcome_of_answer(heard: said.HostAnswer, change: Change, *, confirming: bool = False) -> ChangeOutcome:  # noqa: PLR0911 - a table
+def outcome_of_answer(heard: host_answer.HostAnswer, change: Change, *, confirming: bool = False) -> ChangeOutcome:  # noqa: PLR0911 - a table
     """What an answer means for the change. An answer that does not prove its outcome is UNKNOWN."""
     takes_back = "; the host reverts it automatically" if change.plan.inverse else ""
     match heard:
-        case said.Confirmed(looks, fades):
+        case host_answer.Confirmed(looks, fades):
             words = "applied, read back and confirmed over a new connection"
             if fades:
                 words = f"in force, but it will NOT survive a reboot ({fades}); {words}"
             return ChangeOutcome(ChangeState.DONE, words, to_readback(looks), {"lasts": False} if fades else {})
-        case said.UnderWay(seconds):
+        case host_answer.UnderWay(seconds):
             return ChangeOutcome(ChangeState.UNKNOWN, f"still under way after {seconds} s; the host will be read")
-        case said.Stale(looks):
+        case host_answer.Stale(looks):
             moved = "; ".join(f"{look.about} is {look.printed!r}" for look in looks if not look.holds)
             return ChangeOutcome(
                 ChangeState.STALE, f"the host had changed, nothing was written: {moved}", to_readback(looks)
             )
-        case said.RefusedOnHost(code, reason) if not confirming:
+        case host_answer.RefusedOnHost(code, reason) if not confirming:
             return ChangeOutcome(
                 ChangeState.FAILED, f"the host refused, nothing was done: {reason}", data={"code": code}
             )
-        case said.FailedOnHost(why, words, restored, looks):
+        case host_answer.FailedOnHost(why, words, restored, looks):
             left = "NOT restored" if change.plan.inverse else "current state"
             end = "the old state was restored" if restored else f"{left}: {format_readings(looks)}"
             detail = f" ({words})" if words else ""
             return ChangeOutcome(
                 ChangeState.FAILED, f"{why}{detail}; {end}", to_readback(looks), {"restored": restored}
             )
-        case said.AlreadySeen("reverted"):
+        case host_answer.AlreadySeen("reverted"):
             return ChangeOutcome(ChangeState.REVERTED, "not confirmed in time, so the host reverted it")
-        case said.AlreadySeen(state):
+        case host_answer.AlreadySeen(state):
             return ChangeOutcome(ChangeState.UNKNOWN, f"the host's ledger says {state!r}; the host will be read")
-        case said.Unverified(looks):
+        case host_answer.Unverified(looks):
             words = f"applied, but no longer in effect: {format_readings(looks)}"
             state = ChangeState.UNKNOWN if change.plan.inverse else ChangeState.FAILED
             return ChangeOutcome(state, words + takes_back, to_readback(looks))
@@ -252,12 +254,12 @@ async def store_outcome(bench: ChangeContext, record: ChangeRecord, result: Chan
     return decision.record
 
 
-def to_readback(looks: tuple[said.CheckResult, ...]) -> tuple[tuple[str, str], ...]:
+def to_readback(looks: tuple[host_answer.CheckResult, ...]) -> tuple[tuple[str, str], ...]:
     """(about, printed) of each reading, as a record stores it."""
     return tuple((look.about, look.printed) for look in looks)
 
 
-def format_readings(looks: tuple[said.CheckResult, ...]) -> str:
+def format_readings(looks: tuple[host_answer.CheckResult, ...]) -> str:
     """The readings as text, those that do not hold first."""
     ordered = sorted(looks, key=lambda look: look.holds)
     return "; ".join(f"{look.about} is {look.printed!r}" for look in ordered) or "nothing could be read"

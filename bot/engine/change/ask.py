@@ -91,7 +91,7 @@ def find_hosts(bench: ChangeContext, target: str) -> Sequence[Host]:
 
 
 async def _read_host(
-    bench: ChangeContext,
+    context: ChangeContext,
     host: Host,
     action: Action[Any],
     playbooks: Sequence[Playbook],
@@ -99,13 +99,13 @@ async def _read_host(
 ) -> Snapshot:
     """Read what the action and the playbooks need. `asked` is by whom and in which run, for the log."""
     probes = dict.fromkeys((*required_by_playbooks(playbooks), *action.reads, *action.may_read))
-    seen = await bench.observer.look(host, list(probes))
+    seen = await context.observer.look(host, list(probes))
     if isinstance(seen, Snapshot):
         return seen
     if asked and seen.cause in IDENTITY_FAILURES:
         data = {"run": asked[1], "hosts": {host.name: sanitize_text(seen.reason, 300)}}
-        now = format_timestamp(bench.clock.now())
-        await bench.journal.append([AuditEvent("HostKeyRefused", asked[0].key, now, None, data)])
+        now = format_timestamp(context.clock.now())
+        await context.journal.append([AuditEvent("HostKeyRefused", asked[0].key, now, None, data)])
     raise NotProposed(f"{host.name} could not be read: {seen.reason}. {seen.remedy}".rstrip(". "))
 
 

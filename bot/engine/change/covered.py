@@ -37,15 +37,15 @@ async def begin_covered_change(
         return "the stored change is not the one that was approved"
     first = kept
     try:
-        ground = await bench.ground(bench.host(change.host))
+        conditions = await bench.ground(bench.host(change.host))
     except RequestError as error:
         return str(error)
     if not change.created:
-        asked = required_approval(change, ground)
+        asked = required_approval(change, conditions)
         ttl = 0 if isinstance(asked, PolicyDenial) else asked.ttl
-        times = {"created": ground.now, "expires": ground.now + timedelta(seconds=ttl)}
+        times = {"created": conditions.now, "expires": conditions.now + timedelta(seconds=ttl)}
         change = change.model_copy(update={name: format_timestamp(at) for name, at in times.items()})
-    decision = create_proposal(change, ground, asker=first.asker, run=first.run, finding=finding)
+    decision = create_proposal(change, conditions, asker=first.asker, run=first.run, finding=finding)
     if not isinstance(decision, Transitioned):
         await bench.journal.append(decision.events)
         return decision.reason
@@ -54,7 +54,7 @@ async def begin_covered_change(
     events, standings = decision.events, await bench.standings(first)
     for vote in first.votes:
         if record.state is ChangeState.PENDING:
-            cast = approve_change(record, standings[vote.actor], ground, vote.why)
+            cast = approve_change(record, standings[vote.actor], conditions, vote.why)
             record, events = cast.record, (*events, *cast.events)
     if finding:
         await bench.journal.replace(value_kinds.FINDING, change.id, finding.model_dump(mode="json"))

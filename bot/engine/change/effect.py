@@ -71,14 +71,14 @@ async def check_effect(bench: ChangeContext, record: ChangeRecord, *, ended: str
     return await _store_effect(bench, record, effect, note, follow_up, measures=seen.measures, ended=ended)
 
 
-async def _claim_effect_check(bench: ChangeContext, change: str) -> bool:
+async def _claim_effect_check(context: ChangeContext, change: str) -> bool:
     """Whether this process checks the effect. If the process that does dies, another takes over after the lease."""
     for generation in range(3):
         key = f"{change}/{generation}"
-        now = bench.clock.now().timestamp()
-        if await bench.journal.remember(value_kinds.EFFECT, key, {"owner": bench.owner, "at": now}):
+        now = context.clock.now().timestamp()
+        if await context.journal.remember(value_kinds.EFFECT, key, {"owner": context.owner, "at": now}):
             return True
-        before = await bench.journal.recall(value_kinds.EFFECT, key) or {}
+        before = await context.journal.recall(value_kinds.EFFECT, key) or {}
         if abs(now - float(before.get("at", now))) < CHECK_LEASE:  # a later time is from a clock that was set back
             return False
     return False
@@ -104,17 +104,17 @@ class SymptomState:
     persists: tuple[Finding, Snapshot] | None = None
 
 
-async def _observe_symptom(bench: ChangeContext, record: ChangeRecord, params: Mapping[str, Any]) -> SymptomState:
+async def _observe_symptom(context: ChangeContext, record: ChangeRecord, params: Mapping[str, Any]) -> SymptomState:
     change = record.change
-    playbook = bench.playbooks.get(change.playbook)
+    playbook = context.playbooks.get(change.playbook)
     if playbook is None:
         return SymptomState(Effect.UNKNOWN, f"the playbook {change.playbook} no longer exists")
-    if bench.clock.now() - parse_timestamp(change.created) > EVIDENCE_KEPT:
+    if context.clock.now() - parse_timestamp(change.created) > EVIDENCE_KEPT:
         return SymptomState(Effect.UNKNOWN, f"not checked within {EVIDENCE_KEPT.days} days; run the playbook again")
-    told = await bench.journal.recall(value_kinds.FINDING, change.id) or {}
+    told = await context.journal.recall(value_kinds.FINDING, change.id) or {}
     state = SymptomState(Effect.UNKNOWN, "the host was not read again")
     for left in reversed(range(MAX_VISITS)):
-        seen = await bench.observer.observe(bench.host(change.host), [playbook])
+        seen = await context.observer.observe(context.host(change.host), [playbook])
         if isinstance(seen, HostFailure) and not left:
             return SymptomState(Effect.UNKNOWN, f"the host could not be read again: {seen.reason}")
         if isinstance(seen, Snapshot):
@@ -122,7 +122,7 @@ async def _observe_symptom(bench: ChangeContext, record: ChangeRecord, params: M
             # a restart empties a queue, and it takes a moment until clients wait in it again
             if state.effect is Effect.RESOLVED and not causes_of(playbook, change.finding):
                 break
-        await asyncio.sleep(bench.pause if left else 0)
+        await asyncio.sleep(context.pause if left else 0)
     return state
 
 
@@ -158,15 +158,15 @@ def _join_sentences(*parts: str) -> str:
 
 
 async def _propose_next_step(
-    bench: ChangeContext, record: ChangeRecord, then: FollowUp, sight: SymptomState
+    context: ChangeContext, record: ChangeRecord, then: FollowUp, sight: SymptomState
 ) -> tuple[Effect, str, str | None]:
     assert sight.persists is not None
     finding, seen = sight.persists
     change = record.change
-    actor, host = actor_of_key(record.asker), bench.host(change.host)
+    actor, host = actor_of_key(record.asker), context.host(change.host)
     offer = offer_of_follow_up(then)
     wish = ProposalRequest(finding, offer, seen, host, actor, record.run, change.playbook_revision, after=change)
-    proposal = await propose_change(bench, wish)
+    proposal = await propose_change(context, wish)
     why = _join_sentences(then.say or "the change is in force, but the finding remains", sight.note)
     if proposal.refused is not None:
         return Effect.PERSISTS, f"{why} The next step was refused: {proposal.refused}", None
@@ -174,7 +174,7 @@ async def _propose_next_step(
 
 
 async def _store_effect(
-    bench: ChangeContext,
+    context: ChangeContext,
     record: ChangeRecord,
     effect: Effect,
     note: str,
@@ -185,8 +185,8 @@ async def _store_effect(
 ) -> ChangeRecord:
     if ended:
         note, measures = _join_sentences(ended, note), ((UNFINISHED, ended), *measures)
-    decision = await bench.journal.transact(
+    decision = await context.journal.transact(
         record.change.id,
-        lambda at: record_effect(at, effect, note, bench.clock.now(), follow_up=follow_up, measures=measures),
+        lambda at: record_effect(at, effect, note, context.clock.now(), follow_up=follow_up, measures=measures),
     )
     return decision.record if isinstance(decision, Transitioned) else record

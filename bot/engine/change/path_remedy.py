@@ -61,29 +61,29 @@ async def prove_by_path(
     return Effect.NEEDS_FOLLOW_UP if following else Effect.PERSISTS, note, following
 
 
-async def _propose_remedies(bench: ChangeContext, answer: PathReport, actor: Actor, run: str) -> tuple[Proposal, ...]:
+async def _propose_remedies(context: ChangeContext, answer: PathReport, actor: Actor, run: str) -> tuple[Proposal, ...]:
     """Propose the offers of the cause. What they need to know of the host is read now: the path did not need it."""
     hop, cause = locate_cause(answer) or (None, None)
-    playbook = bench.playbooks.get(cause.playbook) if cause else None
+    playbook = context.playbooks.get(cause.playbook) if cause else None
     if hop is None or cause is None or playbook is None or not cause.offers:
         return ()
-    if hop.host not in bench.inventory.hosts:
+    if hop.host not in context.inventory.hosts:
         return ()  # a host that somebody typed at the terminal is read, and never changed
-    host, revision = bench.host(hop.host), playbook.revision
-    visit = await bench.observer.glance(host, list(dict.fromkeys(_list_probes(bench, cause.offers))))
-    seen = Snapshot(host.name, bench.clock.now(), 0.0, "", {}) if isinstance(visit, HostFailure) else visit
+    host, revision = context.host(hop.host), playbook.revision
+    visit = await context.observer.glance(host, list(dict.fromkeys(_list_probes(context, cause.offers))))
+    seen = Snapshot(host.name, context.clock.now(), 0.0, "", {}) if isinstance(visit, HostFailure) else visit
     offers = [place_offer(offer, hop, seen) if cause.playbook == PLAYBOOK else offer for offer in cause.offers]
     wishes = [ProposalRequest(cause, offer, seen, host, actor, run, revision) for offer in offers]
     if isinstance(visit, HostFailure):
         return tuple(refused_proposal(wish, f"{host.name} could not be read: {visit.reason}") for wish in wishes)
-    return tuple([await propose_change(bench, wish) for wish in wishes])
+    return tuple([await propose_change(context, wish) for wish in wishes])
 
 
-def _list_probes(bench: ChangeContext, offers: Sequence[Offer]) -> Iterator[str]:
+def _list_probes(context: ChangeContext, offers: Sequence[Offer]) -> Iterator[str]:
     for offer in offers:
-        action = bench.actions[offer.action]
+        action = context.actions[offer.action]
         yield from (*action.reads, *action.may_read)
-        yield from _list_probes(bench, [offer.then] if offer.then else [])
+        yield from _list_probes(context, [offer.then] if offer.then else [])
 
 
 def place_offer(offer: Offer, hop: PathHop, seen: Snapshot) -> Offer:

@@ -31,11 +31,11 @@ async def add_late_facts(bench: ChangeContext, host: Host, offer: Offer, seen: S
     return replace(seen, outcomes={**late, **seen.outcomes})
 
 
-def _list_late_probes(bench: ChangeContext, offer: Offer) -> Iterator[str]:
-    if action := bench.actions.get(offer.action):
+def _list_late_probes(context: ChangeContext, offer: Offer) -> Iterator[str]:
+    if action := context.actions.get(offer.action):
         yield from action.reads_late
     if offer.then:
-        yield from _list_late_probes(bench, offer.then)
+        yield from _list_late_probes(context, offer.then)
 
 
 async def find_obstacle(bench: ChangeContext, host: Host, change: Change) -> str:

@@ -94,8 +94,8 @@ async def draft_change(bench: ChangeContext, wish: ProposalRequest) -> Change | 
     if reason := _explain_read_only(bench, wish.host):
         return refused_proposal(wish, reason, plan)
     try:
-        ground = await bench.ground(wish.host)
-        draft = _add_later_steps(bench, wish, _build_draft(bench, wish, plan, ground.policy), ground)
+        conditions = await bench.ground(wish.host)
+        draft = _add_later_steps(bench, wish, _build_draft(bench, wish, plan, conditions.policy), conditions)
         if isinstance(draft, Refused):
             return refused_proposal(wish, draft.reason, plan)
         obstacle = "" if wish.held else await find_obstacle(bench, wish.host, draft)
@@ -133,18 +133,18 @@ async def submit_change(
     revert, and for what was asked for by name without a finding.
     Raises ConfigError, JournalDown, and ValueError for what no program or no canonical JSON can carry.
     """
-    ground = await bench.ground(bench.host(draft.host))
-    asked = required_approval(draft, ground)
+    conditions = await bench.ground(bench.host(draft.host))
+    asked = required_approval(draft, conditions)
     ttl = DRAFT_LIFETIME if isinstance(asked, PolicyDenial) else asked.ttl
     change = draft.model_copy(
         update={
-            "created": format_timestamp(ground.now),
-            "expires": format_timestamp(ground.now + timedelta(seconds=ttl)),
+            "created": format_timestamp(conditions.now),
+            "expires": format_timestamp(conditions.now + timedelta(seconds=ttl)),
         }
     )
     for step in list_steps(change):
         check_programs(bench, step)
-    decision = approval.create_proposal(change, ground, asker=actor.key, run=run, finding=finding)
+    decision = approval.create_proposal(change, conditions, asker=actor.key, run=run, finding=finding)
     if not isinstance(decision, Transitioned):
         await bench.journal.append(decision.events)
         return _proposal_of_change(change, refused=decision.reason)
@@ -185,13 +185,13 @@ def plan_offer(bench: ChangeContext, offer: Offer, snapshot: Snapshot) -> Plan |
     return action.plan(params, snapshot)
 
 
-def _build_draft(bench: ChangeContext, wish: ProposalRequest, plan: Plan, policy: Policy) -> Change:
-    then = _plan_follow_up(bench, wish.offer.then, wish.seen)
+def _build_draft(context: ChangeContext, wish: ProposalRequest, plan: Plan, policy: Policy) -> Change:
+    then = _plan_follow_up(context, wish.offer.then, wish.seen)
     renewed = wish.renews
     step, steps = (renewed.step, renewed.steps) if renewed else number_steps(then, wish.after)
     return Change(
-        id=new_change_id(bench),
-        nonce=bench.clock.token(),
+        id=new_change_id(context),
+        nonce=context.clock.token(),
         host=wish.host.name,
         host_key=wish.seen.host_key,
         action=wish.offer.action,
@@ -206,7 +206,7 @@ def _build_draft(bench: ChangeContext, wish: ProposalRequest, plan: Plan, policy
         created="",
         expires="",
         # Only a new login disarms the rollback, so a slow one gets twice its time, in steps of 10 s.
-        confirm_within=bench.confirm_within + 10 * int(wish.seen.login_seconds // 5),
+        confirm_within=context.confirm_within + 10 * int(wish.seen.login_seconds // 5),
         then=then,
         because=wish.finding.harm,
         say=wish.offer.say,
@@ -217,7 +217,7 @@ def _build_draft(bench: ChangeContext, wish: ProposalRequest, plan: Plan, policy
 
 
 def _add_later_steps(
-    bench: ChangeContext, wish: ProposalRequest, draft: Change, ground: Conditions
+    context: ChangeContext, wish: ProposalRequest, draft: Change, conditions: Conditions
 ) -> Change | Refused:
     """The draft with the steps that belong to it, if one approval can cover all of them.
 
@@ -228,32 +228,34 @@ def _add_later_steps(
     later: list[LaterStep] = []
     then = draft.then
     while then is not None and then.together:
-        plan = plan_offer(bench, offer_of_follow_up(then), wish.seen)
-        if why := _explain_impossible_step(then.action, plan, ground):
+        plan = plan_offer(context, offer_of_follow_up(then), wish.seen)
+        if why := _explain_impossible_step(then.action, plan, conditions):
             return Refused(f"this fix also needs {then.action}, but {why}")
         if isinstance(plan, Refused) or any(
             excludes(before, plan) for before in (draft.plan, *(s.plan for s in later))
         ):
             return draft
         step = LaterStep(
-            change=new_change_id(bench),
+            change=new_change_id(context),
             action=then.action,
             with_=then.params,
             plan=plan,
             say=then.say,
-            again=bench.actions[then.action].completes,
+            again=context.actions[then.action].completes,
         )
         later, then = [*later, step], then.then
     whole = draft.model_copy(update={"later": tuple(later), "then": then, "keeps": wish.offer.keeps})
-    return whole if later and not isinstance(required_approval(whole, ground), PolicyDenial) else draft
+    return whole if later and not isinstance(required_approval(whole, conditions), PolicyDenial) else draft
 
 
-def _explain_impossible_step(action: str, plan: Plan | Refused, ground: Conditions) -> str:
+def _explain_impossible_step(action: str, plan: Plan | Refused, conditions: Conditions) -> str:
     if isinstance(plan, Refused):
         return plan.reason if plan.final else ""
-    if not ground.policy.rules:
+    if not conditions.policy.rules:
         return ""  # the first step is refused, with advice on writing a policy
-    asked = find_requirement(ground.policy, ground.host, plan.risk, reversible=bool(plan.inverse), action=action)
+    asked = find_requirement(
+        conditions.policy, conditions.host, plan.risk, reversible=bool(plan.inverse), action=action
+    )
     return asked.reason if isinstance(asked, PolicyDenial) else ""
 
 
@@ -262,16 +264,16 @@ def new_change_id(bench: ChangeContext) -> str:
     return f"c{bench.clock.token(48)[-12:]}"
 
 
-def _plan_follow_up(bench: ChangeContext, offer: Offer | None, seen: Snapshot) -> FollowUp | None:
+def _plan_follow_up(context: ChangeContext, offer: Offer | None, seen: Snapshot) -> FollowUp | None:
     """The next step, with the title that it would have now. A step that would be refused now is not expected."""
     if offer is None:
         return None
-    plan = plan_offer(bench, offer, seen)
+    plan = plan_offer(context, offer, seen)
     return FollowUp(
         action=offer.action,
         params=_to_json_params(offer.params),
         say=offer.say,
-        then=_plan_follow_up(bench, offer.then, seen),
+        then=_plan_follow_up(context, offer.then, seen),
         title="" if isinstance(plan, Refused) else plan.title,
         expected=offer.expected and not isinstance(plan, Refused),
         together=offer.together and (not isinstance(plan, Refused) or plan.final),

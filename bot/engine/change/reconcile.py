@@ -9,7 +9,7 @@ import asyncio
 from dataclasses import dataclass
 from datetime import timedelta
 
-from bot.core.change import host_answer as said
+from bot.core.change import host_answer
 from bot.core.change.approval import (
     CLOCK_TOLERANCE,
     ChangeOutcome,
@@ -107,9 +107,9 @@ async def inquire_outcome(bench: ChangeContext, change: Change) -> ChangeOutcome
     if isinstance(output, HostFailure):
         return StillUnknown(f"{host.name} cannot be read: {output.reason}")
     heard = interpret_output(output, nonce, change)
-    if not isinstance(heard, said.InquiryAnswer):
+    if not isinstance(heard, host_answer.InquiryAnswer):
         words = f"{host.name} did not report the outcome: {getattr(heard, 'reason', 'no answer')}"
-        return StillUnknown(words, at_work=isinstance(heard, said.RefusedOnHost) and heard.code == "busy")
+        return StillUnknown(words, at_work=isinstance(heard, host_answer.RefusedOnHost) and heard.code == "busy")
     in_force = all(look.holds for look in heard.after)
     lasts = not change.plan.lasting or (bool(heard.lasts) and all(look.holds for look in heard.lasts))
     if in_force and (heard.state == "applied" or (heard.state == "confirmed" and not lasts)):
@@ -119,7 +119,7 @@ async def inquire_outcome(bench: ChangeContext, change: Change) -> ChangeOutcome
     return settle_outcome(heard)
 
 
-def settle_outcome(told: said.InquiryAnswer) -> ChangeOutcome | StillUnknown:  # noqa: PLR0911 - a table
+def settle_outcome(told: host_answer.InquiryAnswer) -> ChangeOutcome | StillUnknown:  # noqa: PLR0911 - a table
     """The outcome that the ledger and the readings prove together, or what is not proven."""
     before, after = all(look.holds for look in told.before), all(look.holds for look in told.after)
     readback = to_readback(told.after)
@@ -157,7 +157,7 @@ def settle_outcome(told: said.InquiryAnswer) -> ChangeOutcome | StillUnknown:  #
     return _settle_by_state(told, before=before, after=after)
 
 
-def _settle_by_state(told: said.InquiryAnswer, *, before: bool, after: bool) -> ChangeOutcome | StillUnknown:
+def _settle_by_state(told: host_answer.InquiryAnswer, *, before: bool, after: bool) -> ChangeOutcome | StillUnknown:
     """Decide by the state of the host alone: the change was started, and nothing on the host acts on it any more."""
     readback = to_readback(told.after)
     if before and not after and told.state == "underway":

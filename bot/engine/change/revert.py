@@ -39,13 +39,13 @@ async def propose_revert(bench: ChangeContext, steps: Sequence[ChangeRecord], st
         raise RequestError(f"{first.id} cannot be reverted: {first.plan.summary} has no inverse")
     if why := explain_unsafe_undos(bench, done):
         raise RequestError(f"{first.id} cannot be reverted: {why}")
-    ground = await bench.ground(bench.host(first.host))
-    who = find_person(ground.policy, standing.actor) or standing.actor.key
+    conditions = await bench.ground(bench.host(first.host))
+    who = find_person(conditions.policy, standing.actor) or standing.actor.key
     names = iter(lambda: new_change_id(bench), "")
-    draft = undo_steps(done, names, bench.clock.token(), who, ground.policy.version)
+    draft = undo_steps(done, names, bench.clock.token(), who, conditions.policy.version)
     later = tuple([await _plan_again(bench, first.host, step) for step in draft.later])
     draft = draft.model_copy(update={"later": later})
-    if isinstance(required_approval(draft, ground), PolicyDenial):
+    if isinstance(required_approval(draft, conditions), PolicyDenial):
         draft = draft.model_copy(update={"later": ()})
     proposal = await submit_change(bench, draft, standing.actor, run=steps[0].run, finding=None)
     if proposal.refused is not None:
@@ -53,14 +53,14 @@ async def propose_revert(bench: ChangeContext, steps: Sequence[ChangeRecord], st
     return proposal.change
 
 
-async def _plan_again(bench: ChangeContext, host: str, step: LaterStep) -> LaterStep:
+async def _plan_again(context: ChangeContext, host: str, step: LaterStep) -> LaterStep:
     """What runs once more, planned with the host as it is now: a service may have been restarted since."""
-    action = bench.actions.get(step.action)
+    action = context.actions.get(step.action)
     if not step.again or action is None:
         return step
-    seen = await bench.observer.glance(bench.host(host), [*action.reads, *action.may_read])
+    seen = await context.observer.glance(context.host(host), [*action.reads, *action.may_read])
     offer = Offer(action=step.action, params=step.with_)
-    plan = plan_offer(bench, offer, seen) if isinstance(seen, Snapshot) else None
+    plan = plan_offer(context, offer, seen) if isinstance(seen, Snapshot) else None
     return step.model_copy(update={"plan": plan}) if isinstance(plan, Plan) else step
 
 

@@ -73,11 +73,11 @@ async def propose_rollout(bench: ChangeContext, requests: Sequence[ProposalReque
     return await submit_draft(bench, requests[0], first.model_copy(update={"others": others}))
 
 
-async def _find_common_approval(bench: ChangeContext, changes: Sequence[Change]) -> ApprovalRequirement:
+async def _find_common_approval(context: ChangeContext, changes: Sequence[Change]) -> ApprovalRequirement:
     """What all of them need. Raises NotProposed if they need different approvals, or one is not allowed."""
     found: list[tuple[str, ApprovalRequirement]] = []
     for change in changes:
-        asked = required_approval(change, await bench.ground(bench.host(change.host)))
+        asked = required_approval(change, await context.ground(context.host(change.host)))
         if isinstance(asked, PolicyDenial):
             raise NotProposed(f"{change.host}: {asked.reason}")
         found.append((change.host, asked))
@@ -127,17 +127,17 @@ async def continue_rollout(bench: ChangeContext, first: ChangeRecord) -> Rollout
     return await read_rollout(bench, first)
 
 
-async def _begin_change(bench: ChangeContext, first: ChangeRecord, number: int) -> None:
+async def _begin_change(context: ChangeContext, first: ChangeRecord, number: int) -> None:
     """Store the change of one host with the votes of the first one. If the policy forbids it now, the rollout ends."""
-    stored = await bench.journal.recall(value_kinds.ROLLOUT, first.change.id) or {}
+    stored = await context.journal.recall(value_kinds.ROLLOUT, first.change.id) or {}
     if stored.get("ended"):
         return
     change, finding = Change.model_validate(stored["changes"][number]), stored["findings"][number]
     cures = Finding.model_validate(finding) if finding else None
     same = change.digest == first.change.others[number].digest
-    fault = await begin_covered_change(bench, first, change, cures) if same else "it is not what was approved"
+    fault = await begin_covered_change(context, first, change, cures) if same else "it is not what was approved"
     if fault:
-        await bench.journal.replace(
+        await context.journal.replace(
             value_kinds.ROLLOUT, first.change.id, {**stored, "ended": f"{change.host}: {fault}"}
         )
 

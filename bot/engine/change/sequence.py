@@ -55,16 +55,16 @@ async def continue_sequence(bench: ChangeContext, first: ChangeRecord) -> Change
     return await _conclude(bench, steps, why) if steps[-1].state in FINAL_STATES else steps[-1]
 
 
-async def _begin_next_step(bench: ChangeContext, first: ChangeRecord) -> str:
+async def _begin_next_step(context: ChangeContext, first: ChangeRecord) -> str:
     """Begin the step after the last one, if that is done. Returns why the sequence cannot go on, or ""."""
-    steps = await read_steps(bench, first)
+    steps = await read_steps(context, first)
     last = steps[-1]
     if last.state is ChangeState.DONE and last.change.later:
-        follower = list_steps(first.change)[len(steps)]
-        if why := await begin_covered_change(bench, first, follower, await _read_finding(bench, first)):
-            return f"{name_step(follower)} was not begun: {why}"
-        bench.wake.set()
-        last = await bench.journal.get(follower.id) or last  # its time may be over already
+        next_step = list_steps(first.change)[len(steps)]
+        if why := await begin_covered_change(context, first, next_step, await _read_finding(context, first)):
+            return f"{name_step(next_step)} was not begun: {why}"
+        context.wake.set()
+        last = await context.journal.get(next_step.id) or last  # its time may be over already
     failed = last.state in FINAL_STATES and last.state is not ChangeState.DONE
     return f"{name_step(last.change)} was not done: {last.reason}" if failed else ""
 
@@ -80,52 +80,54 @@ async def continue_sequences(bench: ChangeContext) -> None:
     await continue_each(begun.values(), lambda first: continue_sequence(bench, first))
 
 
-async def _begin_undo(bench: ChangeContext, first: ChangeRecord, why: str) -> str:
+async def _begin_undo(context: ChangeContext, first: ChangeRecord, why: str) -> str:
     """Undo what was done, with the approval of the whole. Returns why the sequence ended, and why something stays."""
-    states = {record.change.id: record.state for record in await read_steps(bench, first)}
+    states = {record.change.id: record.state for record in await read_steps(context, first)}
     # as people approved them: the stored ones were not compared with the log
     done = [step for step in list_steps(first.change) if states.get(step.id) is ChangeState.DONE]
     if first.change.keeps or not done:
         return why
     lasting = [step.plan.summary for step in done if not step.plan.inverse]
-    unsafe = explain_unsafe_undos(bench, done) if len(lasting) < len(done) else f"{', '.join(lasting)} has no undo"
+    unsafe = explain_unsafe_undos(context, done) if len(lasting) < len(done) else f"{', '.join(lasting)} has no undo"
     if not unsafe:
         stay = [step.plan.title or step.plan.summary for step in list_lasting(first.change) if step in done]
         reason = f"{why}; what cannot be undone stays: {', '.join(stay)}" if stay else why
         names = (_name_undo(first.change, number) for number in range(len(done)))
-        back = undo_steps(done, names, bench.clock.token(), first.change.requester, first.change.policy_version)
+        back = undo_steps(done, names, context.clock.token(), first.change.requester, first.change.policy_version)
         change = back.model_copy(update={"follows": first.change.id, "reason": reason, "created": ""})
-        unsafe = await begin_covered_change(bench, first, change)
-        bench.wake.set()
+        unsafe = await begin_covered_change(context, first, change)
+        context.wake.set()
     return f"{why}; the steps before it stay, because they cannot be undone: {unsafe}" if unsafe else why
 
 
-async def _conclude(bench: ChangeContext, steps: Sequence[ChangeRecord], why: str) -> ChangeRecord | None:
+async def _conclude(context: ChangeContext, steps: Sequence[ChangeRecord], why: str) -> ChangeRecord | None:
     """Store the effect of the whole with each step that is in force. `why` says why it ended early."""
     left = [record for record in steps if record.state is ChangeState.DONE]
     if not left:
         return None
     last = left[-1]
     if not is_finished(last):
-        last = await check_effect(bench, last, ended=why)
+        last = await check_effect(context, last, ended=why)
     if not is_finished(last):
         return last
 
     def share(at: ChangeRecord) -> Decision:
-        now, told = bench.clock.now(), last.effect_note
+        now, told = context.clock.now(), last.effect_note
         return record_effect(at, last.effect, told, now, follow_up=last.follow_up, measures=last.measures)
 
     for record in left[:-1]:
         if not record.effect_note:
-            await check_effect(bench, record)  # whoever applied an undo may have died before it marked what that undid
-            await bench.journal.transact(record.change.id, share)
+            await check_effect(
+                context, record
+            )  # whoever applied an undo may have died before it marked what that undid
+            await context.journal.transact(record.change.id, share)
     return None
 
 
-async def _read_finding(bench: ChangeContext, record: ChangeRecord) -> Finding | None:
+async def _read_finding(context: ChangeContext, record: ChangeRecord) -> Finding | None:
     """What the fix is for. None if that was asked for without a finding, or is not kept any more."""
     try:
-        return Finding.model_validate(await bench.journal.recall(value_kinds.FINDING, record.change.id))
+        return Finding.model_validate(await context.journal.recall(value_kinds.FINDING, record.change.id))
     except ValidationError:
         return None
 

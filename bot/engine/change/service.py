@@ -12,8 +12,7 @@ from bot.core.hosts.host import Host
 from bot.core.people import Actor, Standing
 from bot.core.report.report import Finding, Offer, Proposal
 from bot.core.visit.snapshot import Snapshot
-from bot.engine.change import reconcile
-from bot.engine.change import worker as drive
+from bot.engine.change import reconcile, worker
 from bot.engine.change.apply import Postponed
 from bot.engine.change.ask import ask_for_change
 from bot.engine.change.context import ChangeContext
@@ -54,17 +53,17 @@ class ChangeService(ChangeContext):
 
         Raises RequestError for an unknown change, ConfigError, JournalDown.
         """
-        target, ground = await self._find_change(change)
+        target, conditions = await self._find_change(change)
         decision = await self.journal.transact(
-            target.id, lambda at: approval.approve_change(at, standing, ground, reason)
+            target.id, lambda at: approval.approve_change(at, standing, conditions, reason)
         )
         self.wake.set()
         return decision
 
     async def deny(self, change: str, standing: Standing, reason: str) -> Decision:
         """Deny a change, or withdraw it. Raises RequestError for an unknown change, ConfigError, JournalDown."""
-        target, ground = await self._find_change(change, listed=False)
-        return await self.journal.transact(target.id, lambda at: approval.deny_change(at, standing, reason, ground))
+        target, conditions = await self._find_change(change, listed=False)
+        return await self.journal.transact(target.id, lambda at: approval.deny_change(at, standing, reason, conditions))
 
     async def settle(self, change: str, standing: Standing, outcome: ChangeState, reason: str) -> Decision:
         """Settle an unknown outcome by what a person saw on the host, unless the host itself can still tell it.
@@ -72,11 +71,11 @@ class ChangeService(ChangeContext):
         Raises RequestError for an unknown change, ConfigError, JournalDown.
         """
         record = await self.get_record(change)
-        target, ground = await self._find_change(change, listed=False)
+        target, conditions = await self._find_change(change, listed=False)
         listed = target.host in self.inventory.hosts
 
         def decide(at: ChangeRecord, at_work: str = "") -> Decision:
-            return approval.settle_by_hand(at, standing, outcome, reason, ground, listed=listed, at_work=at_work)
+            return approval.settle_by_hand(at, standing, outcome, reason, conditions, listed=listed, at_work=at_work)
 
         left = await reconcile.settle_unknown(self, record) if isinstance(decide(record), Transitioned) else None
         at_work = left.why if left is not None and left.at_work else ""
@@ -95,20 +94,20 @@ class ChangeService(ChangeContext):
 
     async def drive(self) -> None:
         """Apply approved changes until cancelled. Every process that may change hosts runs one loop."""
-        await drive.run_worker(self)
+        await worker.run_worker(self)
 
     async def drive_one(self, change: str) -> ChangeRecord | Postponed:
         """Apply one approved change here and now, and check its effect."""
-        return await drive.apply_and_check(self, change)
+        return await worker.apply_and_check(self, change)
 
     async def finish(self, change: str) -> ChangeRecord:
         """Wait until a change is settled, by a running bot or, if none runs, by this process.
 
         If the same is to follow on other hosts, wait for them, too.
         """
-        record = await drive.wait_until_finished(self, change)
+        record = await worker.wait_until_finished(self, change)
         if record.change.others and record.state is ChangeState.DONE:
-            await drive.finish_rollout(self, record)
+            await worker.finish_rollout(self, record)
         return record
 
     async def reconcile(self) -> None:
@@ -121,7 +120,7 @@ class ChangeService(ChangeContext):
         Returns why that was not possible, or "": a store that cannot be written must not keep anybody from reading it.
         """
         try:
-            if not await drive.is_other_worker_alive(self):
+            if not await worker.is_other_worker_alive(self):
                 await reconcile.reconcile_changes(self)
         except (JournalDown, NetdiagError) as error:
             return str(error)

@@ -85,19 +85,19 @@ async def run_worker(bench: ChangeContext) -> None:
             await clear_heartbeat(bench)
 
 
-async def _run_loop(bench: ChangeContext, patience: RetryPauses) -> None:
+async def _run_loop(context: ChangeContext, retries: RetryPauses) -> None:
     async with asyncio.TaskGroup() as tasks:
-        tasks.create_task(_repeat_work(bench, HEARTBEAT_INTERVAL, "heartbeat", lambda: write_heartbeat(bench), 0))
-        tasks.create_task(_repeat_work(bench, RECONCILE_INTERVAL, "settle", lambda: settle_leftovers(bench)))
-        tasks.create_task(_repeat_work(bench, RECONCILE_INTERVAL, "steps", lambda: continue_sequences(bench)))
-        tasks.create_task(_repeat_work(bench, RECONCILE_INTERVAL, "rollouts", lambda: continue_rollouts(bench)))
+        tasks.create_task(_repeat_work(context, HEARTBEAT_INTERVAL, "heartbeat", lambda: write_heartbeat(context), 0))
+        tasks.create_task(_repeat_work(context, RECONCILE_INTERVAL, "settle", lambda: settle_leftovers(context)))
+        tasks.create_task(_repeat_work(context, RECONCILE_INTERVAL, "steps", lambda: continue_sequences(context)))
+        tasks.create_task(_repeat_work(context, RECONCILE_INTERVAL, "rollouts", lambda: continue_rollouts(context)))
         at_work: dict[str, asyncio.Task[None]] = {}
         try:
             while True:
                 await give_way(LONGEST)  # a change is approved by somebody who first wants to see that it is
-                bench.wake.clear()
-                await _run_guarded(bench, "start", lambda: _start_ready_changes(bench, tasks, at_work, patience))
-                await _wait_for_wake(bench, bench.pause)
+                context.wake.clear()
+                await _run_guarded(context, "start", lambda: _start_ready_changes(context, tasks, at_work, retries))
+                await _wait_for_wake(context, context.pause)
         except asyncio.CancelledError:
             # Let the changes that are being applied finish: that is faster than settling them afterwards.
             if running := [task for task in at_work.values() if not task.done()]:
@@ -106,15 +106,15 @@ async def _run_loop(bench: ChangeContext, patience: RetryPauses) -> None:
 
 
 async def _start_ready_changes(
-    bench: ChangeContext, tasks: asyncio.TaskGroup, at_work: dict[str, asyncio.Task[None]], patience: RetryPauses
+    context: ChangeContext, tasks: asyncio.TaskGroup, at_work: dict[str, asyncio.Task[None]], retries: RetryPauses
 ) -> None:
     """Start a task for every ready change whose host is free. A host has one change at a time."""
-    await expire_old_changes(bench)
-    records = await bench.journal.list(states=sorted({ChangeState.APPROVED} | IN_FLIGHT_STATES))
+    await expire_old_changes(context)
+    records = await context.journal.list(states=sorted({ChangeState.APPROVED} | IN_FLIGHT_STATES))
     waiting = [record for record in records if record.state is ChangeState.APPROVED]
-    patience.forget({record.change.id for record in waiting})
-    for gone in bench.troubles.keys() - {record.change.id for record in waiting} - LOOPS:
-        del bench.troubles[gone]
+    retries.forget({record.change.id for record in waiting})
+    for gone in context.troubles.keys() - {record.change.id for record in waiting} - LOOPS:
+        del context.troubles[gone]
     busy = {record.change.host for record in records if record.state in IN_FLIGHT_STATES}
     busy |= {host for host, task in at_work.items() if not task.done()}
     now = asyncio.get_running_loop().time()
@@ -122,29 +122,29 @@ async def _start_ready_changes(
         host = record.change.host
         if host in busy or len([task for task in at_work.values() if not task.done()]) >= MAX_CONCURRENT:
             continue
-        if patience.ready(record.change.id, now):
+        if retries.ready(record.change.id, now):
             busy.add(host)
-            at_work[host] = tasks.create_task(_run_change(bench, record.change.id, patience))
+            at_work[host] = tasks.create_task(_run_change(context, record.change.id, retries))
 
 
-async def _run_change(bench: ChangeContext, change: str, patience: RetryPauses) -> None:
+async def _run_change(context: ChangeContext, change: str, retries: RetryPauses) -> None:
     async def work() -> None:
-        done = await apply_and_check(bench, change)
+        done = await apply_and_check(context, change)
         if isinstance(done, Postponed):
             log.info("change.held", change=change, why=done.why)
-            patience.wait(change, asyncio.get_running_loop().time(), done.again)
+            retries.wait(change, asyncio.get_running_loop().time(), done.again)
         elif done.change.others or done.change.follows or done.change.later:
-            await _continue_covered(bench)
+            await _continue_covered(context)
 
-    if not await _run_guarded(bench, change, work):
-        patience.wait(change, asyncio.get_running_loop().time())
-    bench.wake.set()
+    if not await _run_guarded(context, change, work):
+        retries.wait(change, asyncio.get_running_loop().time())
+    context.wake.set()
 
 
-async def _continue_covered(bench: ChangeContext) -> None:
+async def _continue_covered(context: ChangeContext) -> None:
     """Begin what was approved together with a change that is done: the next step, or the same on other hosts."""
-    await continue_sequences(bench)
-    await continue_rollouts(bench)
+    await continue_sequences(context)
+    await continue_rollouts(context)
 
 
 async def apply_and_check(bench: ChangeContext, change: str) -> ChangeRecord | Postponed:
@@ -197,20 +197,20 @@ async def wait_until_finished(bench: ChangeContext, change: str) -> ChangeRecord
         await asyncio.sleep(bench.pause)
 
 
-async def _wait_for_steps(bench: ChangeContext, record: ChangeRecord) -> bool:
+async def _wait_for_steps(context: ChangeContext, record: ChangeRecord) -> bool:
     """Carry out the steps that belong to a change. Returns False if people have to decide, or to look at the host."""
-    awaited = await continue_sequence(bench, await find_first_step(bench, record))
+    awaited = await continue_sequence(context, await find_first_step(context, record))
     if awaited is None:
         return True
     if awaited.change.id == record.change.id:  # another process reads the host
-        await asyncio.sleep(bench.pause)
+        await asyncio.sleep(context.pause)
         return True
-    return is_finished(await wait_until_finished(bench, awaited.change.id))
+    return is_finished(await wait_until_finished(context, awaited.change.id))
 
 
-async def _is_host_busy(bench: ChangeContext, record: ChangeRecord) -> bool:
+async def _is_host_busy(context: ChangeContext, record: ChangeRecord) -> bool:
     """Whether another change is being applied to the same host."""
-    there = await bench.journal.list(states=sorted(IN_FLIGHT_STATES), host=record.change.host)
+    there = await context.journal.list(states=sorted(IN_FLIGHT_STATES), host=record.change.host)
     return any(other.change.id != record.change.id for other in there)
 
 
@@ -271,33 +271,37 @@ async def clear_heartbeat(bench: ChangeContext) -> None:
 
 
 async def _repeat_work(
-    bench: ChangeContext, pause: float, name: str, work: Callable[[], Coroutine[Any, Any, None]], most: float = LONGEST
+    context: ChangeContext,
+    pause: float,
+    name: str,
+    work: Callable[[], Coroutine[Any, Any, None]],
+    most: float = LONGEST,
 ) -> None:
     """Work again and again. `most`: seconds that it waits each time for what somebody looks at."""
     while True:
         await give_way(most)
-        await _run_guarded(bench, name, work)
+        await _run_guarded(context, name, work)
         await asyncio.sleep(pause)
 
 
-async def _run_guarded(bench: ChangeContext, name: str, work: Callable[[], Coroutine[Any, Any, None]]) -> bool:
+async def _run_guarded(context: ChangeContext, name: str, work: Callable[[], Coroutine[Any, Any, None]]) -> bool:
     """Run `work`. If the journal is down or the configuration invalid, log it once and return False."""
     try:
         await work()
     except (JournalDown, NetdiagError) as error:
         if (task := asyncio.current_task()) is not None and task.cancelling():
             raise asyncio.CancelledError from error  # the error of the store came instead of it
-        if bench.troubles.get(name) != str(error):
+        if context.troubles.get(name) != str(error):
             log.warning("changes.paused", what=name, why=str(error))
-        bench.troubles[name] = str(error)
+        context.troubles[name] = str(error)
         return False
-    bench.troubles.pop(name, None)
+    context.troubles.pop(name, None)
     return True
 
 
-async def _wait_for_wake(bench: ChangeContext, pause: float) -> None:
+async def _wait_for_wake(context: ChangeContext, pause: float) -> None:
     try:
         async with asyncio.timeout(pause):
-            await bench.wake.wait()
+            await context.wake.wait()
     except TimeoutError:
         return

@@ -19,7 +19,7 @@ from bot.core.path.answer import PathReport
 from bot.core.people import Actor
 from bot.core.playbook.params import check_parameters
 from bot.core.playbook.playbook import Playbook, required_by_playbooks
-from bot.core.report import order as outline
+from bot.core.report import order
 from bot.core.report.counts import CountsReport
 from bot.core.report.logged_hosts import MOST_LOGGED, log_hosts
 from bot.core.report.pods import PodsReport
@@ -179,7 +179,7 @@ def build_report(task: PlannedRun, hosts: Sequence[HostReport], now: datetime) -
         shadowed={name: winner for playbook in task.playbooks for name, winner in playbook.shadowed.items()},
         hosts=tuple(hosts),
     )
-    return report.model_copy(update={"summary": outline.summarise_report(report)})
+    return report.model_copy(update={"summary": order.summarise_report(report)})
 
 
 async def record_run(journal: Journal, ask: RunRequest, report: Report) -> None:

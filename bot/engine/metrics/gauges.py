@@ -102,14 +102,14 @@ class GaugeUpdater:
     async def _update_sweeps(self, history: FleetHistory) -> None:
         newest: dict[str, SweepRun] = {}
         for name in self.sweeps():  # one row per sweep: a week of digests would be a hundred times more data
-            for fire in await history.fires(name, phases=(RunPhase.JUDGED, RunPhase.TOLD), limit=1, whole=False):
-                newest[name] = fire
+            for run in await history.fires(name, phases=(RunPhase.JUDGED, RunPhase.TOLD), limit=1, whole=False):
+                newest[name] = run
         missed = await history.fires(phases=(RunPhase.MISSED,), since=self.clock.now() - WEEK, limit=MAX_MISSED_RUNS)
-        digests = [(name, fire.digest) for name, fire in newest.items() if fire.digest is not None]
+        digests = [(name, run.digest) for name, run in newest.items() if run.digest is not None]
         self.meter.replace(
-            "sweep_last_run_timestamp_seconds", {(name,): fire.due.timestamp() for name, fire in newest.items()}
+            "sweep_last_run_timestamp_seconds", {(name,): run.due.timestamp() for name, run in newest.items()}
         )
         self.meter.replace("sweep_last_seconds", {(name,): digest.seconds for name, digest in digests})
         self.meter.replace("hosts", {(name, s.value): n for name, digest in digests for s, n in digest.hosts.items()})
-        gone = Counter(fire.sweep for fire in missed)
+        gone = Counter(run.sweep for run in missed)
         self.meter.replace("sweep_missed", {(name,): gone[name] for name in self.sweeps()})

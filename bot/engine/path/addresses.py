@@ -85,9 +85,9 @@ class OwnerSearch:
             return found
         # if the address has moved, those that did not have it may have it now
         others = sorted(self._list_others({} if had else recent), key=_measure_distance(address))
-        room = max(0, MOST_ASKED - len(self._asked))
+        capacity = max(0, MOST_ASKED - len(self._asked))
         for size in BATCHES:
-            await self.ask(others[: min(size, room)])
+            await self.ask(others[: min(size, capacity)])
             if found := self.owners.of_next_hop(address, mac, here):
                 return found
         return None

@@ -76,9 +76,9 @@ async def claim_manual_run(bench: SweepContext, sweep: Sweep) -> SweepRun:
         known = await bench.history.fires(sweep.name, since=due)
         if any(run.due == due and run.phase is not RunPhase.MISSED for run in known):
             due += timedelta(seconds=1)  # a run of this second has already ended: use the next one
-        fire = await claim_due_run(bench, sweep, due)
-        if fire is not None:
-            return fire
+        sweep_run = await claim_due_run(bench, sweep, due)
+        if sweep_run is not None:
+            return sweep_run
     since = "just now" if running is None else f"since {format_clock_time(running.begun or running.due, sweep.zone)}"
     raise RequestError(f"a run of {sweep.name} is in progress ({since}); the result will be posted when it finishes")
 
@@ -104,39 +104,39 @@ async def execute_claimed_run(
 
 
 async def _execute_run(
-    bench: SweepContext, sweep: Sweep, fire: SweepRun, tell: ProgressCallback | None
+    context: SweepContext, sweep: Sweep, run: SweepRun, tell: ProgressCallback | None
 ) -> SweepRun | None:
-    told = fire.phase is RunPhase.JUDGED
+    told = run.phase is RunPhase.JUDGED
     try:
         async with asyncio.timeout(sweep.timeout + GRACE):
             if told:
-                return await bench.runs.retell(sweep, fire)
-            return await bench.runs.run(sweep, fire, tell=tell)
+                return await context.runs.retell(sweep, run)
+            return await context.runs.run(sweep, run, tell=tell)
     except TimeoutError:
         why = f"it did not finish within {format_exact_duration(int(sweep.timeout + GRACE))}"
     except NetdiagError as error:
         why = str(error)
     except JournalDown as error:
-        log.warning("sweep.store.down", sweep=sweep.name, due=format_timestamp(fire.due), fault=str(error))
+        log.warning("sweep.store.down", sweep=sweep.name, due=format_timestamp(run.due), fault=str(error))
         return None
     except Exception as error:  # a bug in one run must not stop the other runs or the bot
-        log.exception("sweep.crashed", sweep=sweep.name, due=format_timestamp(fire.due))
+        log.exception("sweep.crashed", sweep=sweep.name, due=format_timestamp(run.due))
         why = f"internal error ({type(error).__name__}); see the bot's log"
     with suppress(JournalDown):
-        return await record_failure(bench, sweep, fire, why)
+        return await record_failure(context, sweep, run, why)
     return None
 
 
-async def _send_heartbeats(bench: SweepContext, fire: SweepRun, work: "asyncio.Task[SweepRun | None]") -> None:
+async def _send_heartbeats(context: SweepContext, run: SweepRun, work: "asyncio.Task[SweepRun | None]") -> None:
     """Send heartbeats; cancel the work if another process has taken the run over."""
     while True:
         await asyncio.sleep(HEARTBEAT_INTERVAL)
         with suppress(JournalDown):  # retried; if the store is down for too long, another process takes the run over
-            now = bench.clock.now()
-            if not await bench.history.beat(fire.sweep, fire.due, bench.owner, now) and not await _has_ended_here(
-                bench, fire
+            now = context.clock.now()
+            if not await context.history.beat(run.sweep, run.due, context.owner, now) and not await _has_ended_here(
+                context, run
             ):
-                log.warning("sweep.taken.over", sweep=fire.sweep, due=format_timestamp(fire.due))
+                log.warning("sweep.taken.over", sweep=run.sweep, due=format_timestamp(run.due))
                 work.cancel()
                 return
 
@@ -147,10 +147,10 @@ async def load_run(bench: SweepContext, fire: SweepRun) -> SweepRun | None:
     return next((known for known in found if known.due == fire.due), None)
 
 
-async def _has_ended_here(bench: SweepContext, fire: SweepRun) -> bool:
+async def _has_ended_here(context: SweepContext, run: SweepRun) -> bool:
     """Whether the run has ended but still belongs to this process. Its last steps may then finish."""
-    now = await load_run(bench, fire)
-    return now is not None and (now.owner, now.attempt) == (fire.owner, fire.attempt)
+    now = await load_run(context, run)
+    return now is not None and (now.owner, now.attempt) == (run.owner, run.attempt)
 
 
 async def record_failure(bench: SweepContext, sweep: Sweep | None, fire: SweepRun, why: str) -> SweepRun | None:

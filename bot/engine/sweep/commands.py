@@ -28,8 +28,8 @@ class SweepCommands:
     async def list(self) -> SweepList:
         """All sweeps, in the order of sweeps.yaml. Raises JournalDown."""
         plan = self.bench.plans.plan()
-        keeper = self.scheduler()
-        trouble = "\n".join(filter(None, (self.bench.plans.trouble, keeper.trouble if keeper else "")))
+        scheduler = self.scheduler()
+        trouble = "\n".join(filter(None, (self.bench.plans.trouble, scheduler.trouble if scheduler else "")))
         return SweepList([await self.lined(sweep) for sweep in plan.sweeps.values()], trouble)
 
     async def lined(self, sweep: Sweep) -> SweepStatus:
@@ -54,21 +54,21 @@ class SweepCommands:
         and JournalDown.
         """
         find_sweep(self.bench.plans.plan(), name)
-        keeper = self.scheduler()
-        if keeper is None or not keeper.running:
+        scheduler = self.scheduler()
+        if scheduler is None or not scheduler.running:
             raise RequestError(f"this process does not run sweeps; use `netdiag sweep {name} --once` in a terminal")
-        sweep, fire = await self.ask_now(name, standing)
-        keeper.start(replace(sweep, quiet=QuietMode.LINE) if sweep.quiet is QuietMode.SILENT else sweep, fire)
-        return fire
+        sweep, run = await self.ask_now(name, standing)
+        scheduler.start(replace(sweep, quiet=QuietMode.LINE) if sweep.quiet is QuietMode.SILENT else sweep, run)
+        return run
 
     async def ask_now(self, name: str, standing: Standing) -> tuple[Sweep, SweepRun]:
         """Claim and log a run; the caller executes it. Raises the same errors as `now`."""
         sweep = find_sweep(self.bench.plans.plan(), name)
         policy = await current_policy(self.bench.policy, self.bench.journal, self.bench.clock)
         event = authorize_run(sweep, standing, policy, self.bench.clock.now())
-        fire = await claim_manual_run(self.bench, sweep)
+        run = await claim_manual_run(self.bench, sweep)
         await self.bench.journal.append([event])
-        return sweep, fire
+        return sweep, run
 
     async def pause(self, name: str, standing: Standing, *, seconds: int, why: str) -> SweepStatus:
         """Pause a sweep. A run in progress continues. Raises RequestError, ConfigError, JournalDown."""

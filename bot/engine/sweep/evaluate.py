@@ -74,8 +74,8 @@ class RunEvaluator:
             at = self.clock.now()
             report = build_report(task, hosts, at)
             after, changed = await self._update_faults(sweep, task, report, at)
-            scene = await self._collect_digest_input(sweep, fire, task, report, after, at)
-            said = build_digest(replace(scene, moved=moved))
+            digest_input = await self._collect_digest_input(sweep, fire, task, report, after, at)
+            said = build_digest(replace(digest_input, moved=moved))
             said = add_canaries(said, _faults_with_offers(report, seen))
             report = await self._propose_changes(task, report, said, seen)
             if sweep.channel:  # first, so a stored digest has it
@@ -142,13 +142,13 @@ class RunEvaluator:
     async def _collect_digest_input(  # noqa: PLR0917 - a run, and what it found
         self,
         sweep: Sweep,
-        fire: SweepRun,
+        run: SweepRun,
         task: PlannedRun,
         report: Report,
         faults: Sequence[Fault],
         at: datetime,
     ) -> DigestInput:
-        past = await self._list_told_runs(sweep, fire)
+        past = await self._list_told_runs(sweep, run)
         history, names = self.annals.history, [host.name for host in task.hosts]
         statuses = await history.statuses(names, sweep=sweep.name, last=HEAT_MAP_COLUMNS - 1)
         known = self.inventory.hosts
@@ -156,7 +156,7 @@ class RunEvaluator:
         hosts = beyond | {host.name: host for host in task.hosts}
         return DigestInput(
             sweep=sweep,
-            due=fire.due,
+            due=run.due,
             begun=task.begun,
             now=at,
             report=report,
@@ -165,20 +165,20 @@ class RunEvaluator:
             silences=await history.silences(now=at),
             maintenance=self.annals.maintenance(tuple(hosts.values()), at),
             quiet=open_window_reason(sweep.quiet_hours, at),
-            capped=await self.room.full(sweep, run_message_key(fire), at),
+            capped=await self.room.full(sweep, run_message_key(run), at),
             before=past[0].digest if past else None,
             statuses={name: [Status(status) for _, status in found] for name, found in statuses.items()},
             missed=describe_missed_runs(
-                await unreported_runs(history, sweep, fire), tuple(takewhile(_was_suppressed, past)), at
+                await unreported_runs(history, sweep, run), tuple(takewhile(_was_suppressed, past)), at
             ),
         )
 
-    async def _list_told_runs(self, sweep: Sweep, fire: SweepRun) -> Sequence[SweepRun]:
+    async def _list_told_runs(self, sweep: Sweep, sweep_run: SweepRun) -> Sequence[SweepRun]:
         """The last run, and those before it if its digest was suppressed."""
         ended = (RunPhase.TOLD, RunPhase.JUDGED)
         for limit in (1, HEAT_MAP_COLUMNS):
             found = await self.annals.history.fires(sweep.name, phases=ended, limit=limit, whole=False)
-            past = [run for run in found if run.due != fire.due and run.digest is not None]
+            past = [run for run in found if run.due != sweep_run.due and run.digest is not None]
             if past and not _was_suppressed(past[0]):
                 break
         return past
@@ -209,8 +209,8 @@ async def unreported_runs(history: FleetHistory, sweep: Sweep, fire: SweepRun) -
     return [run for run in found if not run.told and run.due <= fire.due]
 
 
-def _was_suppressed(fire: SweepRun) -> bool:
-    return fire.digest is not None and any(part.rate_capped for part in fire.digest.held)
+def _was_suppressed(run: SweepRun) -> bool:
+    return run.digest is not None and any(part.rate_capped for part in run.digest.held)
 
 
 def _faults_with_offers(report: Report, seen: Mapping[str, Snapshot]) -> frozenset[tuple[str, str]]:

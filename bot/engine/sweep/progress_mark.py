@@ -57,7 +57,7 @@ async def report_clock_set_back(bench: SweepContext, sweep: Sweep, now: datetime
     Raises JournalDown.
     """
     ahead = await bench.history.fires(sweep.name, since=now, limit=MAX_RUNS)
-    spent = [fire for fire in ahead if fire.phase is not RunPhase.MISSED and is_due(sweep, fire.due)]
+    spent = [run for run in ahead if run.phase is not RunPhase.MISSED and is_due(sweep, run.due)]
     log.warning("sweep.clock.back", sweep=sweep.name, seconds=round((mark - now).total_seconds()), runs=len(spent))
     if spent and sweep.channel and bench.herald is not None:
         title = f"The bot's clock was put back by {format_exact_duration(round((mark - now).total_seconds()))}"

@@ -24,7 +24,7 @@ class DigestRetries:
 
     def keep(self, left: Iterable[SweepRun]) -> None:
         """Forget all digests except these, which still have to be posted."""
-        keys = {(fire.sweep, fire.due) for fire in left}
+        keys = {(run.sweep, run.due) for run in left}
         self._next = {key: at for key, at in self._next.items() if key in keys}
 
     def again(self, fire: SweepRun, now: datetime) -> bool:

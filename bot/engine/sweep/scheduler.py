@@ -168,10 +168,10 @@ class Scheduler:
         await self._resume_abandoned_runs(plan, now)
         running = await history.fires(phases=(RunPhase.RUNNING,), limit=MAX_RUNS)
         for sweep in self._selected_sweeps(plan):
-            if any(fire.phase is RunPhase.JUDGED for fire in self._runs_in_progress(sweep)):
+            if any(run.phase is RunPhase.JUDGED for run in self._runs_in_progress(sweep)):
                 continue  # post the older digest first, so that the next one does not repeat its news
             busy = next(iter(self._runs_in_progress(sweep)), None)
-            busy = busy or find_active_run([fire for fire in running if fire.sweep == sweep.name], now)
+            busy = busy or find_active_run([run for run in running if run.sweep == sweep.name], now)
             await self._settle_due_runs(sweep, now, busy, pauses.get(sweep.name), blame)
         if not self.only and (self._thinned is None or abs(now - self._thinned) > DOWNSAMPLE_INTERVAL):
             if any((await history.thin(now)).values()):
@@ -180,7 +180,7 @@ class Scheduler:
                 self._thinned = now
 
     def _runs_in_progress(self, sweep: Sweep) -> list[SweepRun]:
-        return [fire for (name, _), fire in self._mine.items() if name == sweep.name]
+        return [run for (name, _), run in self._mine.items() if name == sweep.name]
 
     # --- abandoned runs --------------------------------------------------------------------------------------------
 
@@ -188,17 +188,17 @@ class Scheduler:
         """Resume runs whose process died, and post digests that were not posted yet."""
         left = await self.bench.history.fires(phases=UNSETTLED, limit=MAX_RUNS)
         self._retries.keep(left)
-        for fire in reversed(left):  # oldest first
-            mine = fire.owner == self.bench.owner and fire.phase is RunPhase.JUDGED
-            if (fire.sweep, fire.due) in self._mine or self.only not in ("", fire.sweep):
+        for run in reversed(left):  # oldest first
+            mine = run.owner == self.bench.owner and run.phase is RunPhase.JUDGED
+            if (run.sweep, run.due) in self._mine or self.only not in ("", run.sweep):
                 continue
-            if (mine and self._retries.again(fire, now)) or (not mine and is_abandoned(fire, now, LEASE)):
-                await self._take_over_run(plan.sweeps.get(fire.sweep), fire, now, mine=mine)
+            if (mine and self._retries.again(run, now)) or (not mine and is_abandoned(run, now, LEASE)):
+                await self._take_over_run(plan.sweeps.get(run.sweep), run, now, mine=mine)
 
-    async def _take_over_run(self, sweep: Sweep | None, fire: SweepRun, now: datetime, *, mine: bool) -> None:
-        taken: SweepRun | None = fire
+    async def _take_over_run(self, sweep: Sweep | None, run: SweepRun, now: datetime, *, mine: bool) -> None:
+        taken: SweepRun | None = run
         if not mine:
-            taken = await self.bench.history.claim(replace(fire, owner=self.bench.owner, beat=now), lease=LEASE)
+            taken = await self.bench.history.claim(replace(run, owner=self.bench.owner, beat=now), lease=LEASE)
         if taken is None:
             return
         why = reason_to_give_up(sweep, taken, now)
@@ -208,15 +208,15 @@ class Scheduler:
                 self._start_telling(tell_failure(self.bench, sweep, failed))
             return
         log.info(
-            "sweep.taken.up", sweep=fire.sweep, due=format_timestamp(fire.due), phase=taken.phase, attempt=taken.attempt
+            "sweep.taken.up", sweep=run.sweep, due=format_timestamp(run.due), phase=taken.phase, attempt=taken.attempt
         )
         self.start(sweep, taken)
 
-    async def _execute_run(self, sweep: Sweep, fire: SweepRun) -> None:
+    async def _execute_run(self, sweep: Sweep, run: SweepRun) -> None:
         try:
-            done = await execute_claimed_run(self.bench, sweep, fire, lambda step: self.progress(sweep, step))
+            done = await execute_claimed_run(self.bench, sweep, run, lambda step: self.progress(sweep, step))
         finally:
-            self._mine.pop((fire.sweep, fire.due), None)
+            self._mine.pop((run.sweep, run.due), None)
             self._wake.set()
         if done is not None and done.phase is not RunPhase.RUNNING:
             self.told(sweep, await tell_failure(self.bench, sweep, done))

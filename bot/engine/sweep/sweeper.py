@@ -126,9 +126,9 @@ class Sweeper:
     # --- reading -------------------------------------------------------------------------------------------------
 
     async def _execute_run(
-        self, sweep: Sweep, fire: SweepRun, task: PlannedRun, tell: Callable[[RunProgress], None] | None
+        self, sweep: Sweep, run: SweepRun, task: PlannedRun, tell: Callable[[RunProgress], None] | None
     ) -> SweepRun:
-        receipt = await self._post_parent_message(sweep, fire, task)
+        receipt = await self._post_parent_message(sweep, run, task)
         seen: dict[str, Snapshot] = {}
         planned_with = frozenset(
             probe for action in self.remedy.actions.values() for probe in (*action.reads, *action.may_read)
@@ -141,17 +141,17 @@ class Sweeper:
                 seen[host.name] = pack_snapshot(visit, planned_with)  # a change may be proposed from it
             return await paths.find_causes(host, report)
 
-        pulse = ProgressReporter(self.herald, sweep, receipt, tell)
+        reporter = ProgressReporter(self.herald, sweep, receipt, tell)
         async with asyncio.TaskGroup() as tasks:
-            beating = tasks.create_task(pulse.run())
+            beating = tasks.create_task(reporter.run())
             hosts = await read_hosts(
-                paths, task, pulse.heard, at_once=self.concurrency, each=each, readers=self.readers
+                paths, task, reporter.heard, at_once=self.concurrency, each=each, readers=self.readers
             )
             beating.cancel()
-        mine, report = await self._store_result(sweep, fire, task, hosts, seen, tell)
+        mine, report = await self._store_result(sweep, run, task, hosts, seen, tell)
         if mine is None:
-            log.warning("sweep.taken.over", sweep=sweep.name, due=format_timestamp(fire.due))
-            return fire
+            log.warning("sweep.taken.over", sweep=sweep.name, due=format_timestamp(run.due))
+            return run
         await record_run(self.journal, task.ask, report)
         async with self._telling:
             return await self._post_digest(sweep, mine, report)
@@ -159,7 +159,7 @@ class Sweeper:
     async def _store_result(  # noqa: PLR0917 - a run, and what it read
         self,
         sweep: Sweep,
-        fire: SweepRun,
+        run: SweepRun,
         task: PlannedRun,
         hosts: Sequence[HostReport],
         seen: Mapping[str, Snapshot],
@@ -173,19 +173,19 @@ class Sweeper:
         failures = 0
         while True:
             try:
-                return await self.judge.judged(sweep, fire, task, hosts, seen)
+                return await self.judge.judged(sweep, run, task, hosts, seen)
             except JournalDown as error:
                 why, failures = str(error), failures + 1
-            log.warning("sweep.not.stored", sweep=sweep.name, due=format_timestamp(fire.due), fault=why)
+            log.warning("sweep.not.stored", sweep=sweep.name, due=format_timestamp(run.due), fault=why)
             if tell is not None:
                 tell(RunProgress(task.run, len(hosts), len(hosts), f"waiting for the store: {why}"))
             if failures > 1:
                 await self.trouble(sweep, why)
             await asyncio.sleep(self.store_again)
 
-    async def _post_parent_message(self, sweep: Sweep, fire: SweepRun, task: PlannedRun) -> MessageLocation | None:
+    async def _post_parent_message(self, sweep: Sweep, run: SweepRun, task: PlannedRun) -> MessageLocation | None:
         """Post the parent message, unless the sweep's settings or the rate cap forbid it."""
-        now, key = self.clock.now(), run_message_key(fire)
+        now, key = self.clock.now(), run_message_key(run)
         if not await self.room.begin(sweep, key, now):
             return None
         await self.room.quota.spend(sweep.channel, key, now)
@@ -194,31 +194,31 @@ class Sweeper:
 
     # --- posting -------------------------------------------------------------------------------------------------
 
-    async def _post_digest(self, sweep: Sweep, fire: SweepRun, report: Report | None) -> SweepRun:
+    async def _post_digest(self, sweep: Sweep, sweep_run: SweepRun, report: Report | None) -> SweepRun:
         """Post the stored digest, without news that the channel already has. Returns the run unchanged if that fails.
 
         The news is recorded as notified before posting, so that only one of several processes posts it.
         """
-        assert fire.digest is not None, "a judged run has a digest"
-        now, history, key = self.clock.now(), self.annals.history, run_message_key(fire)
-        said = reduce_digest(fire.digest, await history.tell(sweep.channel, fire.digest.heard))
+        assert sweep_run.digest is not None, "a judged run has a digest"
+        now, history, key = self.clock.now(), self.annals.history, run_message_key(sweep_run)
+        said = reduce_digest(sweep_run.digest, await history.tell(sweep.channel, sweep_run.digest.heard))
         posted = await self.room.worth(sweep, key, said, now)
         if posted:
             await self.room.quota.spend(sweep.channel, key, now)
             pictures = await self._draw_pictures(sweep, said)
-            report = report or await sweep_evidence.load_evidence(self.journal, fire)
+            report = report or await sweep_evidence.load_evidence(self.journal, sweep_run)
             if not await self.herald.tell(sweep, key, said, report=report, pictures=pictures):
-                log.warning("sweep.not.told", sweep=sweep.name, due=format_timestamp(fire.due))
+                log.warning("sweep.not.told", sweep=sweep.name, due=format_timestamp(sweep_run.due))
                 await history.untell(sweep.channel, said.heard)
-                return fire
+                return sweep_run
         if said.missed:
-            for run in await unreported_runs(history, sweep, fire):
+            for run in await unreported_runs(history, sweep, sweep_run):
                 await history.move(replace(run, told=True))
-        done = replace(fire, phase=RunPhase.TOLD, ended=now)
+        done = replace(sweep_run, phase=RunPhase.TOLD, ended=now)
         await history.move(done)
         log.info(
-            "sweep.told", sweep=sweep.name, due=format_timestamp(fire.due), items=len(said.items), quiet=said.quiet,
-            posted=posted,
+            "sweep.told", sweep=sweep.name, due=format_timestamp(sweep_run.due), items=len(said.items),
+            quiet=said.quiet, posted=posted,
         )  # fmt: skip
         return done
 

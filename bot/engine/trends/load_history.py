@@ -61,4 +61,4 @@ async def load_usual_values(
 async def load_applied_settings(journal: Journal, hosts: Sequence[str]) -> Sequence[AppliedSetting]:
     """The kernel settings that netdiag set on these hosts, newest first for each host. Raises JournalDown."""
     found = [await journal.list(states=APPLIED_STATES, host=host, limit=MAX_CHANGES_PER_HOST) for host in hosts]
-    return [deed for records in found for deed in list_applied_settings(records)]
+    return [setting for records in found for setting in list_applied_settings(records)]

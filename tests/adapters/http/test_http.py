@@ -187,7 +187,7 @@ async def test_routes_that_are_broken_lets_alertmanager_try_again(serve: Serve) 
 
 async def test_a_full_intake_lets_alertmanager_try_again(serve: Serve) -> None:
     async with serve() as served:
-        served.intake.intake._room = 1
+        served.intake.intake._capacity = 1
         assert (await served.post(ALERTS.encode()))[0] == 200
         assert (await served.post(ALERTS.encode()))[0] == 503
         await served.intake.settle()

@@ -85,7 +85,7 @@ async def play(bot: Bot, person: str, before: int = 0) -> None:
     while bot.journal.records[change].state is not ChangeState.APPROVED:
         await asyncio.sleep(0.01)
     await bot.desk.apply(change, Standing(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
-    bot.front._follower.wake.set()
+    bot.front._cards.wake.set()
 
 
 async def settle(bot: Bot, still: float) -> None:

@@ -76,7 +76,7 @@ async def test_critical_harm_is_a_message_of_its_own_that_follows_the_truth(bot:
 
     await alerts.resolve("Errors")
     assert shown(bot, "node-3: the alert is resolved.").count("When it was read: nginx drops") == 1
-    await bot.front._follower.verdicts.compare(report(sick(), run="r8"), PostedMessage("C0NETOPS", "9.9"))
+    await bot.front._cards.verdicts.compare(report(sick(), run="r8"), PostedMessage("C0NETOPS", "9.9"))
     assert alerts.told[1].startswith(HARMED), "a sweep found that it is still so"
     await alerts.resolve("Errors")
     await alerts.fire("Errors")
@@ -106,7 +106,7 @@ async def test_a_storm_of_alerts_is_one_message_for_each_harm(bot: Bot) -> None:
     for record in list(bot.journal.records.values()):
         cured = record.model_copy(update={"state": ChangeState.DONE, "effect": Effect.RESOLVED})
         bot.journal._put(cured, EVENTS)
-    bot.front._follower.wake.set()
+    bot.front._cards.wake.set()
     await bot.slack.until(lambda: "and 1 more fixed: nginx accepts every connection again" in " ".join(alerts.told))
 
     other = finding("syn-flood", fingerprint="syn", harm="shop refuses every client")
@@ -171,7 +171,7 @@ async def test_killed_after_any_write_the_harm_is_told_once(bot: Bot) -> None:
             await alerts.diagnose(receipt, f"r{writes}", seen)
             died = False
         except Killed:
-            bot.front.herald = SlackSweepMessages(api, bot.journal, bot.front._follower)
+            bot.front.herald = SlackSweepMessages(api, bot.journal, bot.front._cards)
             await alerts.diagnose(receipt, f"r{writes}", seen)
         assert [text for text in alerts.told if harm in text] == [f"node-3: {harm}. Mend it by hand."], writes
     assert writes > 8, "there is something to die at"

@@ -171,7 +171,7 @@ async def test_a_late_writer_does_not_turn_a_card_back(bot: Bot) -> None:
     before = bot.journal.records["c10aaaa"]
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
     await bot.card_says("c10aaaa", "Approved by")
-    await bot.front._follower.show(before)
+    await bot.front._cards.show(before)
     assert "Approved by" in read(bot.slack.message("#netops", card.ts))
 
 

@@ -242,7 +242,7 @@ async def test_of_two_answers_at_once_the_later_message_counts(bot: Bot) -> None
     await reads(again, harm)
     older, _ = bot.slack.messages("#netops")
     late = PostedMessage(older.channel, older.ts)
-    await bot.front._follower.verdicts.compare(report(sick(), run="r1"), late, replaces=True)
+    await bot.front._cards.verdicts.compare(report(sick(), run="r1"), late, replaces=True)
     await reads(again, harm)
 
 

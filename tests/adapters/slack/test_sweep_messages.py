@@ -124,7 +124,7 @@ async def test_telling_again_doubles_nothing(bot: Bot) -> None:
 
 async def test_a_second_attempt_after_a_restart_edits_the_same_message(bot: Bot) -> None:
     first = await herald(bot).begin(SWEEP, "r1", KEY, START)
-    again = SlackSweepMessages(bot.front._api, bot.journal, bot.front._follower)
+    again = SlackSweepMessages(bot.front._api, bot.journal, bot.front._cards)
     assert await again.begin(SWEEP, "r1", KEY, RunProgress("r1", 1, 3, "again")) == first
     assert await again.tell(SWEEP, KEY, NEWS, report=None, pictures=())
     assert len(bot.slack.messages("#netops")) == 1
@@ -158,7 +158,7 @@ async def test_what_slack_does_to_one_reply_doubles_nothing(bot: Bot, fault: str
 async def test_a_post_whose_end_a_crash_cut_off_is_found_again(bot: Bot) -> None:
     await herald(bot).begin(SWEEP, "r1", KEY, START)
     await bot.journal.replace("slack-post", KEY, {"channel": "C0NETOPS", "ts": "", "shown": ""})
-    again = SlackSweepMessages(bot.front._api, bot.journal, bot.front._follower)
+    again = SlackSweepMessages(bot.front._api, bot.journal, bot.front._cards)
     assert await again.tell(SWEEP, KEY, NEWS, report=None, pictures=())
     assert len(bot.slack.messages("#netops")) == 1
 
@@ -319,7 +319,7 @@ async def test_what_was_resolved_by_a_change_is_told_in_the_digest(bot: Bot) -> 
     await bot.card_says("c0sweep00", "Approved by")
     standing = Standing(Actor("slack", f"{bot.slack.team_id}:U0BOB", "bob"))
     await bot.desk.apply("c0sweep00", standing, DONE, Effect.RESOLVED)
-    bot.front._follower.wake.set()
+    bot.front._cards.wake.set()
     await bot.slack.until(lambda: "node-3 fixed: nginx accepts every connection again" in shown(bot)[0])
 
 

@@ -83,7 +83,7 @@ class DiagnosisCommands:
         pages: str = "",
         sleep: Sleep = asyncio.sleep,
     ) -> None:
-        self._api, self._desk, self._journal, self._follower = api, desk, journal, follower
+        self._api, self._desk, self._journal, self._cards = api, desk, journal, follower
         self._name, self._pages, self._sleep = name, pages, sleep
         self.active: ActiveRuns[RunOutcome] = ActiveRuns()
         self._posts = KeyedMessages(api, journal)
@@ -137,7 +137,7 @@ class DiagnosisCommands:
                 await self._api.update(posted, render.failure_message(typed, where.actor.key, reason))
         except CALL_ERRORS as error:
             log.warning("slack.run.untold", fault=error_code(error))
-        await self._follower.release(parent["run"])  # changes that it had proposed can still be approved
+        await self._cards.release(parent["run"])  # changes that it had proposed can still be approved
 
     async def _read_hosts(self, where: RequestOrigin, command: Command, flight: _ActiveRun) -> RunOutcome:
         """Return the report, or the exception as a value: raising it would cancel the messages in progress."""
@@ -163,7 +163,7 @@ class DiagnosisCommands:
         """Post the parent message and store the run's thread. None if the bot cannot post there."""
         assert flight.latest is not None
         run_id = flight.latest.run
-        self._follower.hold(run_id)
+        self._cards.hold(run_id)
         flight.expected = await self._expected_seconds(flight.latest.total)
         message = render.run_progress_message(
             typed, where.actor.key, flight.latest, name=where.name, seconds=flight.expected
@@ -172,7 +172,7 @@ class DiagnosisCommands:
             posting = self._api.post(where.channel, message, key=f"run:{run_id}", thread=where.thread)
             posted = await excuse_delay(self._api, where, posting)
         except CALL_ERRORS as error:
-            self._follower.drop(run_id)
+            self._cards.drop(run_id)
             await send_answer(self._api, where, cannot_post_answer(error_code(error)), key=f"no:{job.key}")
             return None
         thread = RunThread(where.channel, where.thread or posted.ts, where.user, where.respond)
@@ -229,7 +229,7 @@ class DiagnosisCommands:
                     failed = render.failure_message(typed, where.actor.key, reason)
                     await self._post_answer(where, posted, failed, run_id, loud=False)
         finally:
-            await self._follower.release(run_id)
+            await self._cards.release(run_id)
 
     async def _tell_verdict(
         self, where: RequestOrigin, command: Command, posted: PostedMessage, report: Report
@@ -237,7 +237,7 @@ class DiagnosisCommands:
         """Post what was found, and tell older messages about the same hosts."""
         verdict = build_verdict(report)
         with suppress(JournalDown):  # then nothing can be approved, wherever its card is
-            verdict = await self._follower.verdicts.locate_cards(verdict, report.run)
+            verdict = await self._cards.verdicts.locate_cards(verdict, report.run)
         again = command.typed("").strip()
         footer = render.build_run_footer(verdict, report.run, again)
         message = verdict_message(verdict, footer)
@@ -252,8 +252,8 @@ class DiagnosisCommands:
             await self._remember(report.run, told, message, verdict, footer, replaceable=True)
             if not command.params:  # with parameters, it does not see everything that an older answer told
                 with suppress(JournalDown):
-                    await self._follower.verdicts.compare(report, told, where.thread, replaces=True)
-        await self._follower.release(report.run)  # people wait for the cards, and read the rest later
+                    await self._cards.verdicts.compare(report, told, where.thread, replaces=True)
+        await self._cards.release(report.run)  # people wait for the cards, and read the rest later
         below = render.build_report_thread(report, self._pages)
         await self._post_details(
             where.channel, where.thread or (told or posted).ts, report.run, below.messages, below.files
@@ -314,7 +314,7 @@ class DiagnosisCommands:
     ) -> None:
         """Store the posted answer, so that it can later say what became of its causes."""
         try:
-            await self._follower.verdicts.keep(
+            await self._cards.verdicts.keep(
                 run_id, told, message, verdict, footer, lasting=lasting, replaceable=replaceable
             )
         except Exception:

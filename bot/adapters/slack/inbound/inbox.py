@@ -114,7 +114,7 @@ class Inbox:
         self._journal, self._clock = journal, clock
         self._handlers = handlers
         self._slow = slow
-        self._room = room
+        self._capacity = room
         self._bot = bot
         self._held = {False: 0, True: 0}
         self._lanes: dict[bool, asyncio.Queue[Job]] = {on: asyncio.Queue() for on in (False, True)}
@@ -145,7 +145,7 @@ class Inbox:
 
         if job.key in self._mine:
             return False
-        if self._held[lane] >= self._room:
+        if self._held[lane] >= self._capacity:
             raise InboxFull
         self._held[lane] += 1  # reserve the place before storing, so that an acknowledged job always has one
         self._mine[job.key], taken = self._clock.now(), False

@@ -35,8 +35,7 @@ from bot.adapters.slack.inbound.wish_form import WishForms
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
 from bot.adapters.slack.typed_names import Misread
-from bot.adapters.slack.views import answers as talk
-from bot.adapters.slack.views import halt
+from bot.adapters.slack.views import answers, halt
 from bot.adapters.slack.views.approver_notice import NOTICE_ACTIONS
 from bot.adapters.slack.views.blocks import Message
 from bot.adapters.slack.views.change_card import DENY, RUN_AGAIN
@@ -55,7 +54,7 @@ class SlackListeners:
 
     api: SlackApi
     inbox: Inbox
-    catalog: talk.Catalog
+    catalog: answers.Catalog
     journal: Journal
     name: str = "/netdiag"
     active: ActiveRuns[Any] = field(default_factory=ActiveRuns)
@@ -82,7 +81,7 @@ class SlackListeners:
         for action in (CHECK_PATH, TRY_AGAIN, CAPTURE):
             app.action(action)(self.check_path)
         app.action(RUN_AGAIN)(self.again)
-        app.action(talk.CANCEL_RUN)(self.cancel)
+        app.action(answers.CANCEL_RUN)(self.cancel)
         for action in (halt.RESUME, halt.CANCEL_CHANGE):
             app.action(action)(self.resume)
         RunButtons(self.api, self.journal, self._take_click, self.pages).attach(app)
@@ -114,11 +113,11 @@ class SlackListeners:
                 await WishForms(self.modals).show(trigger, where, command)
                 return
         except RequestError as error:
-            await _acknowledge_privately(ack, talk.ask_back(**self._explain(error)))
+            await _acknowledge_privately(ack, answers.ask_back(**self._explain(error)))
             return
         job = Job(inbox_kind(command), f"trigger:{trigger}", to_body(where, command))
         if refusal := await accept_job(self.api, self.inbox, job, ack):
-            await _acknowledge_privately(ack, talk.short_answer(refusal))
+            await _acknowledge_privately(ack, answers.short_answer(refusal))
 
     async def store_mention(self, body: Body, context: dict[str, Any], next_: Callable[[], Awaitable[Any]]) -> None:
         """Store a mention before bolt acknowledges it.
@@ -194,7 +193,7 @@ class SlackListeners:
             command = self._parse_text(click.token)
         except RequestError as error:
             await ack()
-            await send_answer(self.api, click.where, talk.ask_back(**self._explain(error)), key=f"say:{click.key}")
+            await send_answer(self.api, click.where, answers.ask_back(**self._explain(error)), key=f"say:{click.key}")
             return
         await self._take_command(ack, _answer_beside(click), command)
 
@@ -213,7 +212,9 @@ class SlackListeners:
         click = _answer_beside(clicks.read_click(body))
         why = self.active.cancel(click.token, click.user if click.user_team == self.api.me.team else "")
         if why:
-            await send_answer(self.api, click.where, talk.short_answer("Not cancelled.", why), key=f"say:{click.key}")
+            await send_answer(
+                self.api, click.where, answers.short_answer("Not cancelled.", why), key=f"say:{click.key}"
+            )
 
     async def _take_command(self, ack: Ack, click: clicks.Click, command: Command) -> None:
         """Carry out the command of a button."""

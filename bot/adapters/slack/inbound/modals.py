@@ -20,12 +20,11 @@ from bot.adapters.slack.inbound.sweep_commands import inbox_kind
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
 from bot.adapters.slack.receipts import find_change_by_token
-from bot.adapters.slack.views import answers as talk
-from bot.adapters.slack.views import digest
+from bot.adapters.slack.views import answers, digest
 from bot.adapters.slack.views.card_progress import read_title
 from bot.adapters.slack.views.change_card import APPROVE_WITH_REASON, DENY
 from bot.adapters.slack.views.forms import run as form
-from bot.adapters.slack.views.forms import silence as hush
+from bot.adapters.slack.views.forms import silence as silence_form
 from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
 from bot.engine.ports import value_kinds
@@ -42,7 +41,7 @@ class FormHandlers:
 
     api: SlackApi
     inbox: Inbox
-    catalog: talk.Catalog
+    catalog: answers.Catalog
     journal: Journal
     name: str
 
@@ -52,8 +51,8 @@ class FormHandlers:
             app.action(action)(self.ask_why)
         app.view(reasons.CALLBACK)(self.denied)
         app.action(digest.SILENCE_ACTION)(self.open_silence)
-        app.view(hush.CALLBACK)(self.silenced)
-        app.action(talk.OPEN_FORM)(self.open_form)
+        app.view(silence_form.CALLBACK)(self.silenced)
+        app.action(answers.OPEN_FORM)(self.open_form)
         for action in (form.TARGET, form.PLAYBOOKS, form.PARAMS):
             app.action(action)(self.chosen)
         app.options(form.TARGET)(self.options)
@@ -110,7 +109,7 @@ class FormHandlers:
         click = clicks.read_click(body)
         view = reasons.build_reason_form(click, await self._describe_change(click.token))
         if not await self.open_view(str(body.get("trigger_id", "")), view):
-            said = talk.short_answer("The form could not be opened.", "Try again from the card.")
+            said = answers.short_answer("The form could not be opened.", "Try again from the card.")
             await send_answer(self.api, click.where, said, key=f"say:{click.key}")
 
     async def denied(self, ack: Ack, body: Body) -> None:
@@ -130,37 +129,37 @@ class FormHandlers:
         except JournalDown:
             log.exception("slack.silence.unread")
             kept = None
-        offered = hush.read_silence_choices(kept or {})
-        origin = hush.DigestOrigin(click.token, click.channel, click.thread or click.ts)
+        offered = silence_form.read_silence_choices(kept or {})
+        origin = silence_form.DigestOrigin(click.token, click.channel, click.thread or click.ts)
         if not offered or not await self.open_view(
-            str(body.get("trigger_id", "")), hush.build_silence_form(offered, origin)
+            str(body.get("trigger_id", "")), silence_form.build_silence_form(offered, origin)
         ):
             gone = "What this message named is not kept any more, or the store cannot be read."
             title = "The form could not be opened." if offered else gone
-            said = talk.short_answer(title, f"Type it instead: {self.name} {USAGE[CommandWord.SILENCE]}")
+            said = answers.short_answer(title, f"Type it instead: {self.name} {USAGE[CommandWord.SILENCE]}")
             await send_answer(self.api, click.where, said, key=f"say:{click.key}")
 
     async def silenced(self, ack: Ack, body: Body) -> None:
         """Handle the submitted silence form like the typed command in the digest's thread."""
         view = body.get("view") or {}
-        origin = hush.read_digest_origin(str(view.get("private_metadata", "")))
+        origin = silence_form.read_digest_origin(str(view.get("private_metadata", "")))
         try:
             kept = await self.journal.recall(value_kinds.SLACK_SILENCEABLE, origin.key) if origin is not None else None
         except JournalDown:
-            await ack(response_action="errors", errors={hush.WHY: STORE_DOWN_TEXT})
+            await ack(response_action="errors", errors={silence_form.WHY: STORE_DOWN_TEXT})
             return
-        read = hush.read_silence_form(
-            (view.get("state") or {}).get("values") or {}, hush.read_silence_choices(kept or {})
+        read = silence_form.read_silence_form(
+            (view.get("state") or {}).get("values") or {}, silence_form.read_silence_choices(kept or {})
         )
         if origin is None or not isinstance(read, Command):
-            wrong = read if isinstance(read, Mapping) else {hush.WHAT: "Open the form again."}
+            wrong = read if isinstance(read, Mapping) else {silence_form.WHAT: "Open the form again."}
             await ack(response_action="errors", errors=dict(wrong))
             return
         if refused := self._find_problem(read):
-            await ack(response_action="errors", errors={hush.WHERE: refused})
+            await ack(response_action="errors", errors={silence_form.WHERE: refused})
             return
         where = submitting_user(body, origin.channel, origin.thread)
-        await self.store_submission(ack, view, inbox_kind(read), to_body(where, read), hush.WHY)
+        await self.store_submission(ack, view, inbox_kind(read), to_body(where, read), silence_form.WHY)
 
     def _find_problem(self, command: Command) -> str:
         """Why a command cannot be carried out, or "". Told while the form is open, it costs nobody their input."""
@@ -177,7 +176,7 @@ class FormHandlers:
         """
         origin = form.RunFormOrigin(where.channel, where.thread)
         if not await self.open_view(trigger, form.build_run_form(self.catalog, origin, filled, name=self.name)):
-            said = talk.short_answer(
+            said = answers.short_answer(
                 "The form could not be opened.", f"Type it instead: {self.name} {USAGE[CommandWord.RUN]}"
             )
             await send_answer(self.api, where, said, key=f"say:{trigger}")

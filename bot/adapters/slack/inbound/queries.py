@@ -8,8 +8,7 @@ from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
 from bot.adapters.slack.outbound.approver_notices import ApproverNotices
 from bot.adapters.slack.outbound.audit_anchor import ReadHead
-from bot.adapters.slack.views import answers as talk
-from bot.adapters.slack.views import halt, home
+from bot.adapters.slack.views import answers, halt, home
 from bot.adapters.slack.views import hosts as inventory_list
 from bot.adapters.slack.views.blocks import Message
 from bot.core.audit import AuditEntry, AuditEvent
@@ -50,7 +49,7 @@ class QueryCommands:
 
     journal: Journal
     clock: Clock
-    catalog: talk.Catalog
+    catalog: answers.Catalog
     head: ReadHead
     status: ReadStatus
     orders: SlackSweepCommands
@@ -67,20 +66,22 @@ class QueryCommands:
             case CommandWord.HOSTS:
                 said = await self._list_hosts(target, now)
             case CommandWord.PLAYBOOKS:
-                said = talk.list_playbooks(self.catalog.playbooks)
+                said = answers.list_playbooks(self.catalog.playbooks)
             case CommandWord.CHANGES:
-                said = talk.list_changes(await self.journal.list(host=target or None, limit=talk.MAX_ROWS), now, target)
+                said = answers.list_changes(
+                    await self.journal.list(host=target or None, limit=answers.MAX_ROWS), now, target
+                )
             case CommandWord.AUDIT:
-                said = talk.list_log_entries(await self._read_log(actor))
+                said = answers.list_log_entries(await self._read_log(actor))
             case CommandWord.HISTORY:
                 said = await self._host_history(target, actor)
             case CommandWord.STATUS:
                 stop = await self._standstill()
                 if stop and await self._find_fault(actor):
                     stop = replace(stop, ready=(), pending=())
-                said = talk.status_message(await self.status(), stop)
+                said = answers.status_message(await self.status(), stop)
             case _:
-                said = talk.help_message(self.name, full=bool(target))
+                said = answers.help_message(self.name, full=bool(target))
         return said
 
     async def refuse_guest(self, command: Command, actor: Actor) -> Message | None:
@@ -88,7 +89,7 @@ class QueryCommands:
         fault = await self._find_fault(actor) if command.word in NOT_FOR_GUESTS else ""
         if not fault:
             return None
-        return talk.short_answer("Only members of the workspace can read that.", f"Your account {fault}.")
+        return answers.short_answer("Only members of the workspace can read that.", f"Your account {fault}.")
 
     async def _find_fault(self, actor: Actor) -> str:
         """Why somebody is no full member: "is a guest". "" for members."""
@@ -102,7 +103,7 @@ class QueryCommands:
         try:
             hosts = select_hosts(self.catalog.inventory, target or "all")
         except RequestError as error:
-            return talk.short_answer("No such hosts.", str(error))
+            return answers.short_answer("No such hosts.", str(error))
         try:
             states = await self.states([host.name for host in hosts]) if self.states is not None else {}
         except JournalDown:
@@ -162,9 +163,9 @@ class QueryCommands:
 
     async def _host_history(self, target: str, actor: Actor) -> Message:
         runs = await self._find_runs(host=target)
-        records = await self.journal.list(host=target, limit=talk.MAX_ROWS)
+        records = await self.journal.list(host=target, limit=answers.MAX_ROWS)
         await self._log_read_access(actor, f"the history of {target}")
-        return talk.history_message(target, runs, records, self.clock.now())
+        return answers.history_message(target, runs, records, self.clock.now())
 
     async def _log_read_access(self, actor: Actor, what: str) -> None:
         event = AuditEvent("LogRead", actor.key, format_timestamp(self.clock.now()), None, {"what": what})
@@ -173,7 +174,7 @@ class QueryCommands:
         except JournalDown:
             return  # a full disk must stop changes but not reading
 
-    async def _find_runs(self, actor: str = "", host: str = "") -> list[talk.PastRun]:
+    async def _find_runs(self, actor: str = "", host: str = "") -> list[answers.PastRun]:
         """Find runs in the newest part of the log, newest first: those of `actor`, or the results for `host` only."""
         found = []
         for entry in reversed(await self._newest_entries(SEARCHED_ENTRIES)):
@@ -198,13 +199,13 @@ def _is_undecided(record: ChangeRecord, now: datetime) -> bool:
     return datetime.fromisoformat(record.change.expires) > now
 
 
-def _summarize_run(event: AuditEvent, hosts: dict[str, object]) -> talk.PastRun:
+def _summarize_run(event: AuditEvent, hosts: dict[str, object]) -> answers.PastRun:
     told = [host for host in hosts.values() if isinstance(host, dict)]
     findings = [str(name) for host in told for name in host.get("findings") or ()]
     worst = sorted({str(host.get("status", "?")) for host in told}, key=_status_rank)
     status = worst[0] if worst else "?"
     run, told_findings = str(event.data.get("run", "")), tuple(dict.fromkeys(findings))
-    return talk.PastRun(run, event.at, event.actor, status, told_findings, tuple(hosts))
+    return answers.PastRun(run, event.at, event.actor, status, told_findings, tuple(hosts))
 
 
 def _status_rank(status: str) -> int:

@@ -85,9 +85,9 @@ class SlackSweepCommands:
             raise RequestError(plans.NO_SWEEPS)
         verb, _, rest = command.rest.partition(" ")
         if verb == "now":
-            fire = await self.sweeps.now(command.target, standing)
+            run = await self.sweeps.now(command.target, standing)
             known = {one.sweep.name: one.sweep.channel for one in (await self.sweeps.list()).sweeps}
-            return plans.confirm_sweep_start(fire, known.get(fire.sweep, ""))
+            return plans.confirm_sweep_start(run, known.get(run.sweep, ""))
         if verb == "resume":
             return plans.confirm_resume(await self.sweeps.resume(command.target, standing))
         seconds, why = parse_pause(rest)

@@ -62,8 +62,8 @@ class AlertVerdicts:
             if stood is not None and stood.ts:
                 said = {**await self._recall(stood), **said}
                 for link in _read_links(said):
-                    fires = not title.startswith(RESOLVED_MARK)
-                    await self.follower.verdicts.follow_alert(link.told_by, link.run, firing=fires)
+                    firing = not title.startswith(RESOLVED_MARK)
+                    await self.follower.verdicts.follow_alert(link.told_by, link.run, firing=firing)
                 if await self._reword(said):
                     await self._keep(stood, said)
                     return PostedMessage(stood.channel, stood.ts)

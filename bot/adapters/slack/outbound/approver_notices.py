@@ -133,7 +133,7 @@ class ApproverNotices:
         alike = frozenset(other.change.id for other in list_alike(record, waiting, self.clock.now()))
         if not waits:
             alike &= self._left.setdefault(record.change.id, alike)
-        scene = NoticeScene(
+        notice = NoticeScene(
             record,
             state,
             self.clock.now(),
@@ -148,21 +148,21 @@ class ApproverNotices:
         calls = [one for one in state.notices if not one.quiet and one.slack]
         newest = {one.name: one for one in calls}
         for _, told in groupby(reversed(calls), lambda one: (one.step, one.at)):
-            settled &= await self._show_step(scene, card, list(told)[::-1], newest)
-        return settled and not scene.alike and not may_still_change(record, self.clock.now())
+            settled &= await self._show_step(notice, card, list(told)[::-1], newest)
+        return settled and not notice.alike and not may_still_change(record, self.clock.now())
 
     async def _show_step(
-        self, scene: NoticeScene, card: CardReceipt, told: Sequence[Notice], newest: Mapping[str, Notice]
+        self, notice: NoticeScene, card: CardReceipt, told: Sequence[Notice], newest: Mapping[str, Notice]
     ) -> bool:
         """Show the messages of one step: to each person, and one in the thread for whom none reaches."""
-        settled, left, change = True, [], scene.record.change.id
+        settled, left, change = True, [], notice.record.change.id
         for one in told:
-            if one.step is NoticeStep.ASK and one.name == scene.asked_by:
+            if one.step is NoticeStep.ASK and one.name == notice.asked_by:
                 continue  # they see the card: they asked for it
             if _is_group(one):
                 left += [] if one.on_card else [one]
                 continue
-            key, message = _name_message(change, one), build_direct_notice(scene, one)
+            key, message = _name_message(change, one), build_direct_notice(notice, one)
             if newest[one.name] is not one and await self._remove(key, _name_message(change, newest[one.name])):
                 continue
             kept = await self._put(key, one.slack, "", message)
@@ -170,7 +170,7 @@ class ApproverNotices:
             if kept.get("refused"):
                 left.append(one)
         if left:
-            key, message = _name_message(change, left[0], thread=True), build_thread_notice(scene, left)
+            key, message = _name_message(change, left[0], thread=True), build_thread_notice(notice, left)
             kept = await self._put(key, card.channel, card.thread or card.ts, message)
             settled &= _is_settled(kept)
         return settled

@@ -10,7 +10,7 @@ import structlog
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.polling import poll
-from bot.adapters.slack.views import answers as talk
+from bot.adapters.slack.views import answers
 from bot.core.audit import ChainHead
 from bot.engine.ports.store import JournalDown
 
@@ -64,7 +64,7 @@ class AuditAnchor:
             return False
         if head is None or head.seq == self._posted:
             return True
-        message = talk.fixed_width_answer(f"Audit head {head.seq}", [head.line()])
+        message = answers.fixed_width_answer(f"Audit head {head.seq}", [head.line()])
         try:
             await self.api.post(self.channel, message, key=f"head:{head.epoch}:{head.seq}")
         except CALL_ERRORS as error:

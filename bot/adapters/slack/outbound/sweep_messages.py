@@ -22,7 +22,7 @@ from bot.adapters.slack.outbound.silent_channels import SilentChannels
 from bot.adapters.slack.outbound.throttle import EDIT_INTERVAL
 from bot.adapters.slack.outbound.users import check_channel
 from bot.adapters.slack.receipts import MessageReceipt, ParentMessage, RunThread, keep_evidence
-from bot.adapters.slack.views import digest as words
+from bot.adapters.slack.views import digest as digest_view
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import File, Message
 from bot.adapters.slack.views.verdict import verdict_message
@@ -85,7 +85,7 @@ class SlackSweepMessages:
         self.follower.hold(run)
 
         async def post() -> MessageLocation:
-            posted = await self._posts.put(sweep.channel, key, words.sweep_progress_message(sweep, progress))
+            posted = await self._posts.put(sweep.channel, key, digest_view.sweep_progress_message(sweep, progress))
             await RunThread(posted.channel, posted.ts).keep(self.journal, run)
             edited = self._edited.setdefault(posted.ts, _MessageProgress())
             edited.at = _loop_time()
@@ -101,7 +101,7 @@ class SlackSweepMessages:
             return
         async with edited.turn:
             edited.at = _loop_time()
-            message = words.sweep_progress_message(sweep, progress)
+            message = digest_view.sweep_progress_message(sweep, progress)
             await self.api.show_progress(PostedMessage(receipt.channel, receipt.ts), message)
 
     async def tell(
@@ -113,7 +113,7 @@ class SlackSweepMessages:
 
         async def tell() -> bool:
             if digest.quiet and sweep.quiet is not QuietMode.DIGEST:
-                posted = await self._post_final(sweep.channel, key, words.quiet_message(sweep, digest))
+                posted = await self._post_final(sweep.channel, key, digest_view.quiet_message(sweep, digest))
                 await RunThread(posted.channel, posted.ts).keep(self.journal, digest.run)
             else:
                 posted = await self._tell_digest(sweep, key, digest, report, pictures)
@@ -130,10 +130,10 @@ class SlackSweepMessages:
         self, sweep: Sweep, key: str, digest: Digest, report: Report | None, pictures: Sequence[Picture]
     ) -> PostedMessage:
         """Post a digest with its thread, and store what its later life and its buttons need."""
-        verdict, since = words.digest_verdict(sweep, digest, report, await self._list_proposals(digest.run))
+        verdict, since = digest_view.digest_verdict(sweep, digest, report, await self._list_proposals(digest.run))
         verdict = await self.follower.verdicts.locate_cards(verdict, digest.run)
-        footer = words.digest_footer(sweep, digest, key, evidence=report is not None)
-        message, *more = words.split_digest(verdict_message(verdict, footer, since))
+        footer = digest_view.digest_footer(sweep, digest, key, evidence=report is not None)
+        message, *more = digest_view.split_digest(verdict_message(verdict, footer, since))
         if report is not None:
             await keep_evidence(self.journal, report)
         urgent = any(item.severity is Severity.CRITICAL and item.news not in ENDED_OR_BETTER for item in digest.items)
@@ -141,12 +141,12 @@ class SlackSweepMessages:
         posted = await self._post_final(sweep.channel, key, message, loud=urgent and fresh)
         await RunThread(posted.channel, posted.ts).keep(self.journal, digest.run)
         await self.follower.verdicts.keep(digest.run, posted, message, verdict, footer, absent=since.absent)
-        choices = [[ident, title, list(hosts)] for ident, title, hosts in words.silenceable_findings(digest)]
+        choices = [[ident, title, list(hosts)] for ident, title, hosts in digest_view.silenceable_findings(digest)]
         await self.journal.replace(
             value_kinds.SLACK_SILENCEABLE, key, {"choices": choices, "channel": posted.channel, "ts": posted.ts}
         )
         files = [File(one.name, one.title, png=one.png, alt=one.alt) for one in pictures]
-        below = words.build_digest_thread(sweep, digest, report, self.pages)
+        below = digest_view.build_digest_thread(sweep, digest, report, self.pages)
         await self._post_thread(posted, key, [*more, *below.messages], [*files, *below.files])
         return posted
 

@@ -85,22 +85,22 @@ def build_thread_notice(scene: NoticeScene, notices: Sequence[Notice]) -> Messag
     return _build_rest(scene, "", []) or _build_message(head, _name_harm(scene.record), body, [_take_button(scene)])
 
 
-def _build_rest(scene: NoticeScene, reader: str, buttons: Sequence[Element]) -> Message | None:
+def _build_rest(notice: NoticeScene, reader: str, buttons: Sequence[Element]) -> Message | None:
     """What a notice says when nobody has to do anything. None if somebody has."""
-    record, host = scene.record, scene.record.change.host
-    if not is_waiting(record, scene.now):
-        more = _describe_alike(scene)
+    record, host = notice.record, notice.record.change.host
+    if not is_waiting(record, notice.now):
+        more = _describe_alike(notice)
         end = describe_end(record, reader, more_waiting=bool(more))
         return _build_message(end, more) if more else _build_message(end)
-    if scene.halted:
+    if notice.halted:
         return _build_message(
             shorten_heading(f"{_name_kind(record, 'the').capitalize()} on {host} is on hold.", host),
-            f"All changes are stopped: {scene.halted}.",
+            f"All changes are stopped: {notice.halted}.",
             (),
             buttons,
         )
-    if is_taken(record, scene.state):
-        who = "You take" if scene.taken_by == reader else f"{scene.taken_by or 'Somebody'} takes"
+    if is_taken(record, notice.state):
+        who = "You take" if notice.taken_by == reader else f"{notice.taken_by or 'Somebody'} takes"
         return _build_message(f"{who} care of it.", _name_harm(record), (), buttons)
     return None
 
@@ -181,51 +181,51 @@ def deadline_element(record: ChangeRecord) -> Element:
     return time_of_day(parse_timestamp(record.change.expires))
 
 
-def _name_asked(scene: NoticeScene, notice: Notice) -> list[str]:
+def _name_asked(view: NoticeScene, notice: Notice) -> list[str]:
     """The reader as "you", and who else is asked."""
-    return ["you", *(one.name for one in list_asked(scene.record, scene.state) if one.name != notice.name)]
+    return ["you", *(one.name for one in list_asked(view.record, view.state) if one.name != notice.name)]
 
 
-def _needs_all(scene: NoticeScene, notice: Notice) -> bool:
+def _needs_all(view: NoticeScene, notice: Notice) -> bool:
     """Whether everybody who is asked has to approve."""
-    return scene.record.people - len(scene.record.votes) >= len(_name_asked(scene, notice))
+    return view.record.people - len(view.record.votes) >= len(_name_asked(view, notice))
 
 
-def _ask_to_approve(scene: NoticeScene, notice: Notice) -> str:
-    record = scene.record
-    if notice.name == scene.asked_by:
+def _ask_to_approve(view: NoticeScene, notice: Notice) -> str:
+    record = view.record
+    if notice.name == view.asked_by:
         return f"{_name_kind(record, 'your').capitalize()} waits for your approval."
-    asked = join_names(_name_asked(scene, notice), "and" if _needs_all(scene, notice) else "or")
+    asked = join_names(_name_asked(view, notice), "and" if _needs_all(view, notice) else "or")
     what = format_step(record.change) or _name_kind(record)
-    return f"{describe_requester(record, scene.asked_by)} asks {asked} to approve {what}."
+    return f"{describe_requester(record, view.asked_by)} asks {asked} to approve {what}."
 
 
-def _shorten_head(scene: NoticeScene, notice: Notice) -> str:
+def _shorten_head(view: NoticeScene, notice: Notice) -> str:
     """The head for a phone's notification, which has room for the harm only after a short one. "" if it is short."""
-    record = scene.record
-    if notice.step is NoticeStep.ASK and notice.name != scene.asked_by:
+    record = view.record
+    if notice.step is NoticeStep.ASK and notice.name != view.asked_by:
         if record.asker.partition(":")[0] in MACHINE_ACTORS:
             return f"{_name_kind(record).capitalize()} waits for you."
-        return f"{describe_requester(record, scene.asked_by)} asks you to approve {_name_kind(record)}."
+        return f"{describe_requester(record, view.asked_by)} asks you to approve {_name_kind(record)}."
     if notice.step is NoticeStep.MORE:
         voters = join_names([vote.person for vote in record.votes], "and")
         return f"{voters} approved, {record.people - len(record.votes)} more needed."
     return ""
 
 
-def _ask_next_person(scene: NoticeScene, _notice: Notice) -> str:
-    return f"{_name_kind(scene.record).capitalize()} still waits, and nobody has reacted. Can you decide?"
+def _ask_next_person(notice: NoticeScene, _notice: Notice) -> str:
+    return f"{_name_kind(notice.record).capitalize()} still waits, and nobody has reacted. Can you decide?"
 
 
-def _ask_for_more(scene: NoticeScene, _notice: Notice) -> str:
-    record = scene.record
+def _ask_for_more(notice: NoticeScene, _notice: Notice) -> str:
+    record = notice.record
     voters = join_names([vote.person for vote in record.votes], "and")
     missing = format_count(record.people - len(record.votes), "more approval")
     return f"{voters} approved {_name_kind(record)}. It needs {missing}."
 
 
-def _remind_of_deadline(scene: NoticeScene, notice: Notice) -> str:
-    left = parse_timestamp(scene.record.change.expires) - parse_timestamp(notice.at)
+def _remind_of_deadline(view: NoticeScene, notice: Notice) -> str:
+    left = parse_timestamp(view.record.change.expires) - parse_timestamp(notice.at)
     minutes = format_count(max(1, round(left.total_seconds() / MINUTE)), "minute")
     return f"{minutes} left to decide."
 
@@ -243,24 +243,26 @@ def _describe_risk(record: ChangeRecord) -> list[Element]:
     return [text_run(f" {risk} risk, {spell_reversible(record.change)}. ")]
 
 
-def _describe_alike(scene: NoticeScene) -> str:
+def _describe_alike(notice: NoticeScene) -> str:
     """What else waits. The Home tab stands beside the direct messages, and lists it."""
-    if not scene.alike:
+    if not notice.alike:
         return ""
-    return "1 more fix like it waits: see Home." if scene.alike == 1 else f"{scene.alike} more like it wait: see Home."
+    return (
+        "1 more fix like it waits: see Home." if notice.alike == 1 else f"{notice.alike} more like it wait: see Home."
+    )
 
 
-def _describe_deadline(scene: NoticeScene, notice: Notice) -> list[Element]:
+def _describe_deadline(view: NoticeScene, notice: Notice) -> list[Element]:
     if notice.step is NoticeStep.REMIND:
-        others = _name_asked(scene, notice)
+        others = _name_asked(view, notice)
         nobody = f"neither {' nor '.join(others)} approves"
-        if _needs_all(scene, notice):
+        if _needs_all(view, notice):
             nobody = f"{join_names(others, 'and')} do not {'both ' if len(others) == 2 else ''}approve"  # noqa: PLR2004 - both are two
-        return [text_run(f"If {nobody} by "), deadline_element(scene.record), text_run(", nothing is changed.")]
+        return [text_run(f"If {nobody} by "), deadline_element(view.record), text_run(", nothing is changed.")]
     return [
         text_run("Please decide by "),
-        deadline_element(scene.record),
-        text_run(f". {_describe_alike(scene)}".rstrip()),
+        deadline_element(view.record),
+        text_run(f". {_describe_alike(view)}".rstrip()),
     ]
 
 
@@ -281,8 +283,8 @@ def join_mentions(mentions: Sequence[Element], word: str = "or") -> Iterator[Ele
         yield mention
 
 
-def _take_button(scene: NoticeScene) -> Element:
-    return take_button(scene.record.change.host, scene.token)
+def _take_button(notice: NoticeScene) -> Element:
+    return take_button(notice.record.change.host, notice.token)
 
 
 def take_button(what: str, token: str) -> Element:
@@ -290,9 +292,9 @@ def take_button(what: str, token: str) -> Element:
     return build_button(TAKE, "I'm on it", token, f"I take care of {what}")
 
 
-def _link_button(scene: NoticeScene) -> Element:
-    host = scene.record.change.host
-    return build_button(OPEN, "Open the card", meaning=f"Open the card of the fix on {host}") | {"url": scene.link}
+def _link_button(notice: NoticeScene) -> Element:
+    host = notice.record.change.host
+    return build_button(OPEN, "Open the card", meaning=f"Open the card of the fix on {host}") | {"url": notice.link}
 
 
 def _build_message(

@@ -32,7 +32,7 @@ from bot.adapters.slack.views.status import SEVERITY_LABELS, STATUS_LABELS
 from bot.adapters.slack.views.verdict import step_lines
 from bot.blockkit import HOME_BLOCKS
 from bot.core.path.finding_question import find_question
-from bot.core.report import order as outline
+from bot.core.report import order
 from bot.core.report.order import (
     count_by_status,
     describe_evidence,
@@ -113,7 +113,7 @@ def host_messages(host: HostReport, report: Report, pages: str = "") -> tuple[Me
 
 def is_host_shortened(host: HostReport) -> bool:
     """Whether less is shown about this host than was found."""
-    groups = outline.group_same_findings(root_causes(host))
+    groups = order.group_same_findings(root_causes(host))
     return (
         sum(min(len(group), MAX_PLACES) for group in groups) > MAX_FINDINGS
         or any(len(group) > MAX_PLACES for group in groups)
@@ -148,7 +148,7 @@ def full_report_text(report: Report) -> str:
         lines += [f"  ✔ {sanitize_text(name)}" for name in host.healthy]
         lines += [f"  could not be read: {sanitize_text(host.failure.reason, 400)}"] if host.failure else []
         lines.append("")
-    return "\n".join([*lines, *(sanitize_text(told, 1_000) for told in outline.describe_overrides(report))])
+    return "\n".join([*lines, *(sanitize_text(told, 1_000) for told in order.describe_overrides(report))])
 
 
 def _finding_rows(finding: Finding) -> Iterator[str]:
@@ -160,7 +160,7 @@ def _finding_rows(finding: Finding) -> Iterator[str]:
     yield from (f"    {name}: {sanitize_text(format_evidence(part), 200)}" for name, part in finding.scope.items())
     yield from (f"    {row}" for row in evidence_rows(finding.evidence))
     for number, step in enumerate(finding.by_hand, 1):
-        yield f"    by hand {number}. {sanitize_text(outline.describe_step(step), 1_000)}"
+        yield f"    by hand {number}. {sanitize_text(order.describe_step(step), 1_000)}"
         if step.run:
             yield f"      $ {sanitize_text(step.run, 2_000)}"
 
@@ -174,7 +174,7 @@ def _host_blocks(host: HostReport, report: Report, pages: str, check_path: str, 
     `causes` are those that were explained already, for another host.
     """
     shown = 0
-    for group in outline.group_same_findings(root_causes(host)):
+    for group in order.group_same_findings(root_causes(host)):
         told = group[: min(MAX_PLACES, MAX_FINDINGS - shown)]
         for finding in told:
             at = local_time(report.started, DAY_AND_TIME)
@@ -193,7 +193,7 @@ def _host_blocks(host: HostReport, report: Report, pages: str, check_path: str, 
     if refused:
         rows = [f"{proposal.summary or proposal.action}: {proposal.refused}" for proposal in refused]
         yield rich_text_block(text_line(text_run("No fix is offered", bold=True)), bullet_list(rows[:MAX_NAMES]))
-    unknown = outline.reasons_for_unknown(host)
+    unknown = order.reasons_for_unknown(host)
     if unknown:
         lines: list[Element | str] = [_doubt_line(doubt) for doubt in unknown[:MAX_NAMES]]
         remedy = [text_line(end_sentence(host.not_root[:1].upper() + host.not_root[1:]))] if host.not_root else []
@@ -273,20 +273,20 @@ def _unknown_rows(host: HostReport, most: int) -> list[str]:
     return [
         f"{sanitize_text(doubt.reason, 400)}: "
         f"{format_first_names([sanitize_text(name, 80) for name in (*doubt.probes, *doubt.checks)], most)}"
-        for doubt in outline.reasons_for_unknown(host)
+        for doubt in order.reasons_for_unknown(host)
     ]
 
 
 def _healthy_runs(host: HostReport, report: Report) -> Iterator[Element]:
     """The healthy checks: by name if they are few, otherwise by playbook."""
     count = format_count(len(host.healthy), "check")
-    names = host.healthy if len(host.healthy) <= MAX_NAMED_CHECKS else outline.playbooks_without_findings(report, host)
+    names = host.healthy if len(host.healthy) <= MAX_NAMED_CHECKS else order.playbooks_without_findings(report, host)
     yield text_run(f"{count} on {host.host} found nothing wrong. ", bold=True)
     if names:
         yield text_run(f"Among them: {format_first_names([sanitize_text(name, 80) for name in names], MAX_NAMES)}.")
-    yield from (text_run(f" {told[:1].upper()}{told[1:]}.") for told in outline.describe_overrides(report))
+    yield from (text_run(f" {told[:1].upper()}{told[1:]}.") for told in order.describe_overrides(report))
 
 
 def _has_evidence(host: HostReport) -> bool:
     grave = any(finding.severity is not Severity.INFO for finding in host.findings)
-    return grave or host.failure is not None or bool(outline.reasons_for_unknown(host))
+    return grave or host.failure is not None or bool(order.reasons_for_unknown(host))

@@ -164,12 +164,12 @@ def _last_result(one: SweepStatus, now: datetime) -> str:
     return f"{_run_outcome(one.last)}, {ago}"
 
 
-def _run_outcome(fire: SweepRun) -> str:
-    if fire.digest is None:
-        return f"{fire.phase}{': ' + sanitize_text(fire.why, 60) if fire.why else ''}"
-    news = sum(item.news not in ENDED_OR_BETTER for item in fire.digest.items)
-    told = [f"{news} news"] * (news > 0) + [f"{len(fire.digest.open)} open"] * bool(fire.digest.open)
-    blind = len({host for blind in fire.digest.blind if blind.whole for host in blind.hosts})
+def _run_outcome(run: SweepRun) -> str:
+    if run.digest is None:
+        return f"{run.phase}{': ' + sanitize_text(run.why, 60) if run.why else ''}"
+    news = sum(item.news not in ENDED_OR_BETTER for item in run.digest.items)
+    told = [f"{news} news"] * (news > 0) + [f"{len(run.digest.open)} open"] * bool(run.digest.open)
+    blind = len({host for blind in run.digest.blind if blind.whole for host in blind.hosts})
     told += [f"{format_count(blind, 'host')} unknown"] * (blind > 0)
-    untold = " (not told yet)" if fire.phase is RunPhase.JUDGED else ""
+    untold = " (not told yet)" if run.phase is RunPhase.JUDGED else ""
     return (", ".join(told) or "nothing to tell") + untold
