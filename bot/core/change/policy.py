@@ -184,7 +184,7 @@ def _are_fewer(policy: Policy, names: Sequence[str], people: int) -> bool:
 
 
 def describe_quorum(people: int, groups: Sequence[str]) -> str:
-    """Who must approve: "1 of net-oncall"."""
+    """The required approvers: "1 of net-oncall"."""
     return f"{people} of {' or '.join(groups)}"
 
 

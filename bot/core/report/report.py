@@ -160,7 +160,7 @@ class Proposal(_Value):
     expires: str | None = None
     refused: str | None = None
     quorum: str = Field(default="", exclude_if=lambda quorum: not quorum)
-    """Who must approve, without the time limit: "1 of net-oncall"."""
+    """The required approvers, without the time limit: "1 of net-oncall"."""
 
 
 class ProbeCoverage(_Value):

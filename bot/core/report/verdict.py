@@ -44,7 +44,7 @@ class OfferedFix(_Value):
     steps: tuple[str, ...] = ()
     """What each step does, if the fix is expected to take several."""
     approval: str = ""
-    """Who must approve: "1 of net-oncall"."""
+    """The required approvers: "1 of net-oncall"."""
     card: str = ""
     """The address of its card, if that is in another thread: somebody else asked for the same fix before."""
 
