@@ -1,6 +1,7 @@
 """Settings are read from file and environment, and wrong ones are refused with a remedy."""
 
 import os
+import re
 from datetime import timedelta
 from pathlib import Path
 
@@ -17,6 +18,7 @@ from bot.core.faults.fault import Fault, FaultStage
 from bot.core.report.report import Severity
 from bot.core.trends.retention import DAY, Retention
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
+from tests import phrases
 from tests.fakes.places import let_others_in
 
 assert commands.__all__, "importing them registers them"
@@ -43,7 +45,10 @@ WRONG = [
     ({"NETDIAG_RETENTION_HOURLY": "8"}, "setting retention_hourly: .*greater than or equal to 9"),
     ({"NETDIAG_RETENTION_RAW": "0"}, "setting retention_raw: .*greater than or equal to 1"),
     ({"NETDIAG_RETENTION_FAULTS": "7"}, "setting retention_faults: .*greater than or equal to 30"),
-    ({"NETDIAG_RETENTION_RUNS": "a year"}, 'setting retention_runs: .*"a year" is not a duration'),
+    (
+        {"NETDIAG_RETENTION_RUNS": "a year"},
+        f"setting retention_runs: .*{re.escape(phrases.invalid_duration('a year'))}",
+    ),
     ({"NETDIAG_RETENTION_RAW": "36h"}, "setting retention_raw: .*valid integer"),
     ({"NETDIAG_RETENTION_FALTS": "60"}, "NETDIAG_RETENTION_FALTS: no such setting.*retention_faults"),
 ]

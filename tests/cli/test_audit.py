@@ -10,6 +10,7 @@ import pytest
 
 from bot.adapters.store import Store
 from bot.core.audit import AuditEvent
+from tests import phrases
 from tests.adapters.store.databases import fill_once
 from tests.cli.conftest import Netdiag
 from tests.fakes.approval import ALICE, POLICY, slack
@@ -77,7 +78,7 @@ def test_a_store_is_held_against_the_key_that_was_kept_elsewhere(netdiag: Netdia
     assert netdiag("audit", "verify", "--key", state / "audit.pub").exit_code == 0
     done = netdiag("audit", "verify", "--key", other / "audit.pub")
     assert done.exit_code == 1
-    assert "not signed by this key" in done.stdout
+    assert phrases.WRONG_SIGNATURE in done.stdout
 
 
 def test_a_log_whose_end_was_cut_off_can_still_be_read(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:

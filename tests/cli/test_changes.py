@@ -15,6 +15,7 @@ from bot.core.audit import AuditEvent
 from bot.core.change import approval
 from bot.core.report.report import Risk
 from bot.core.timestamps import format_timestamp
+from tests import phrases
 from tests.cli.conftest import Netdiag
 from tests.fakes.approval import ALICE, HOST, change, ground, proposed, slack
 
@@ -52,7 +53,7 @@ def test_any_command_settles_what_a_dead_process_left(netdiag: Netdiag) -> None:
     assert done.exit_code == 0, done.output
     (listed,) = json.loads(done.stdout)
     assert (listed["change"], listed["state"]) == (ID, "unknown")
-    assert "gone is no longer in the inventory" in listed["reason"]
+    assert f"gone is {phrases.HOST_REMOVED}" in listed["reason"]
     shown = " ".join(netdiag("changes", "show", ID).stdout.split())
     assert f"netdiag changes settle {ID} --as done|failed|reverted" in shown
 
@@ -68,7 +69,7 @@ def test_an_approver_closes_an_unknown_outcome(netdiag: Netdiag, outcome: str) -
     assert said["reason"].startswith("settled by me: the host")
     again = netdiag("changes", "settle", ID, "--as", "done", "--reason", "x")
     assert again.exit_code == 1
-    assert f"its outcome is known: {outcome}, settled by me: the host\\x1b was replaced" in again.stdout
+    assert f"{outcome}, {said['reason']}".replace("\x1b", "\\x1b") in again.stdout
     logged = json.loads(netdiag("audit", "list", "--format", "json").stdout)
     assert {"ChangeSettledByHand", "SettlementRefused"} <= {entry["kind"] for entry in logged}
 

@@ -13,7 +13,9 @@ import pytest
 from bot.adapters.store import Store, find
 from bot.app.backup_log import LAST_BACKUP
 from bot.core.change.kill_switch import KILL_SWITCH_KEY, KillSwitch
+from bot.core.people import explain_unknown_person
 from bot.engine.upkeep import DUE
+from tests import phrases
 from tests.adapters.store.test_faults import TAMPERING
 from tests.adapters.store.test_faults import edit as edit_database
 from tests.cli.conftest import Netdiag
@@ -67,7 +69,7 @@ def test_expected_paths_are_counted_and_a_misspelt_section_is_told(netdiag: Netd
     hosts.write_text(before + 'expect: {raech: [{from: here, to: "here:22"}]}\n')
     status, said = run_doctor(netdiag)
     assert status == 1
-    assert 'hosts.yaml:2: no playbook reads expect.raech → write "reach"' in said, said
+    assert f'hosts.yaml:2: {phrases.UNUSED_EXPECTATION} expect.raech → write "reach"' in said, said
 
 
 ALERTS = """\
@@ -107,7 +109,7 @@ def test_alerts_are_looked_at_only_where_they_are_wanted(netdiag: Netdiag, tmp_p
         (
             {},
             ALERTS.replace("alice", "alise"),
-            'route clocks: no person "alise" in policy.yaml; correct the name, or add',
+            f"route clocks: {explain_unknown_person('alise')}",
         ),
         ({}, ALERTS.replace("match:", "mtch:"), 'alerts.yaml:3: unknown key "mtch" in routes.0; did you mean "match"?'),
         ({"HTTP_LISTEN": "0.0.0.0:9180"}, ALERTS, "anyone who can connect can read the metrics"),
@@ -231,7 +233,7 @@ def lose_key(place: Path) -> None:
 
 
 BROKEN: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple[str, ...]]] = {
-    "nothing runs yet": (lambda _: None, {}, 0, ("- store", "there is no store in this directory", "✔ No faults.")),
+    "nothing runs yet": (lambda _: None, {}, 0, ("- store", phrases.STORE_MISSING, "✔ No faults.")),
     "a bot that nobody looks after": (
         neglect,
         {},
@@ -241,12 +243,12 @@ BROKEN: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple
             "✖ sweep Nobody hears of the sweep nightly: its channel is archived → unarchive it",
         ),
     ),
-    "a mistyped state": (begin_store, {"STATE": "PLACE/stat"}, 0, ("- store PLACE/stat: there is no store",)),
+    "a mistyped state": (begin_store, {"STATE": "PLACE/stat"}, 0, (f"- store PLACE/stat: {phrases.STORE_MISSING}",)),
     "the state of another machine": (
         lambda place: shutil.copytree(write_log(place / "old"), place / "state", ignore=lambda *_: ["netdiag.db"]),
         {},
         1,
-        ("✖ store PLACE/state: there is no store in this directory, but the signed heads of one",),
+        (f"✖ store PLACE/state: {phrases.STORE_MISSING}, but the signed heads of one",),
     ),
     "stopped changes": (
         halt_by_switch,
@@ -267,13 +269,13 @@ BROKEN: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple
         write("policy.yaml", POLICY.replace("[alice]", "[alica]")),
         {},
         1,
-        ('no person "alica" in policy.yaml; correct the name, or add', "✖ 1 fault: policy"),
+        (explain_unknown_person("alica"), "✖ 1 fault: policy"),
     ),
     "swapped tokens": (
         lambda _: None,
         {"SLACK_BOT_TOKEN": "xapp-1234", "SLACK_APP_TOKEN": "xoxb-1234"},
         1,
-        ("✖ slack tokens the tokens are swapped", "→ exchange the two"),
+        (f"✖ slack tokens {phrases.TOKENS_SWAPPED}", "→ exchange the two"),
     ),
     "a lost secret": (
         lambda _: None,
@@ -286,7 +288,7 @@ BROKEN: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple
         lambda place: (place / "inventory" / "policy.yaml").chmod(0o666),
         {},
         1,
-        ("✖ policy PLACE/inventory/policy.yaml: the file is world-writable", "run chmod o-w"),
+        (f"✖ policy PLACE/inventory/policy.yaml: {phrases.WORLD_WRITABLE}", "run chmod o-w"),
     ),
     "a damaged store": (
         damage_store,

@@ -32,6 +32,7 @@ from bot.core.timestamps import format_timestamp
 from bot.engine.change.worker import HEARTBEAT_KEY
 from bot.settings import Settings, load_settings
 from netdiag_demo.slack import LocalSlack
+from tests import phrases
 from tests.adapters.http.test_serving import running
 from tests.fakes.clock import FakeClock
 from tests.fakes.journal import MemoryJournal
@@ -52,7 +53,7 @@ async def test_the_files_are_held_against_the_living_bot(tmp_path: Path, unused_
             hosts.write_text("hosts:\n  there: {adress: localhost}\n")
             bot.reload.set()
             seen = await wait_for(settings, "inventory in force", "fault")
-            assert "stays in force until the file is corrected" in seen["inventory in force"].detail
+            assert f"stays in force {phrases.UNTIL_CORRECTED}" in seen["inventory in force"].detail
             assert "adress" not in seen["inventory in force"].detail, "the check of the file has told it"
 
             plain = {item.about for item in await run_checks(settings, "none") if item.state == "fault"}

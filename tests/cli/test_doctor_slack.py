@@ -17,6 +17,7 @@ from bot.settings import load_settings
 from netdiag_demo.slack import LocalSlack, Person, UserGroup
 from netdiag_demo.slack.organisation import Organisation
 from netdiag_demo.slack.seed import PEOPLE
+from tests import phrases
 from tests.fakes.clock import FakeClock
 
 LEFT = (
@@ -101,8 +102,8 @@ async def test_people_who_left_and_a_log_that_was_replaced_are_told(tmp_path: Pa
 SECRET = "1234-abcdEFGH"
 BOT, APP = f"xoxb-{SECRET}", f"xapp-{SECRET}"
 WRONG: dict[str, tuple[str, str, str]] = {
-    "swapped": (APP, BOT, "the tokens are swapped"),
-    "swapped, in quotes": (f'"{APP}"', f"'{BOT}'", "the tokens are swapped"),
+    "swapped": (APP, BOT, phrases.TOKENS_SWAPPED),
+    "swapped, in quotes": (f'"{APP}"', f"'{BOT}'", phrases.TOKENS_SWAPPED),
     "the same twice": (APP, APP, "slack_bot_token has the app-level token (xapp-…)"),
     "that of a user": (f"xoxp-{SECRET}", APP, "slack_bot_token has a user's token (xoxp-…)"),
     "one that expires": (f"xoxe.{BOT}", APP, "the app has token rotation"),

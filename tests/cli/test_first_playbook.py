@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from tests import phrases
 from tests.cli.conftest import Netdiag
 
 BOOK = """
@@ -35,7 +36,7 @@ def test_each_step_says_what_the_next_one_is(netdiag: Netdiag, tmp_path: Path, m
     done = netdiag("record", "here", "--to", cases / "here.yaml")
     assert "its test case has the line `recording: here.yaml`" in done.stderr
     told = netdiag("playbooks", "test", books).stdout
-    assert f"settings has no case in {cases}; name here.yaml in one: `recording: here.yaml`" in told
+    assert f"settings {phrases.NO_CASE} {cases}; name here.yaml in one: `recording: here.yaml`" in told
     (cases / "differs.yaml").write_text(CASE)
     told = netdiag("playbooks", "test", books).stdout
     assert "setting-wrong does not apply: it needs expect.settings in the inventory; a case has that under" in told
@@ -45,7 +46,7 @@ def test_each_step_says_what_the_next_one_is(netdiag: Netdiag, tmp_path: Path, m
     hosts.write_text(f"{HOSTS}labels: {{role=cahce: {{expect: {{settings: {{}}}}}}}}\n")
     done = netdiag("run", "here", "settings")
     assert done.stdout == "· here  nothing to check for settings: it needs expect.settings in the inventory\n"
-    assert 'no host has the label "role=cahce"' in done.stderr
+    assert phrases.unknown_target("role=cahce") in done.stderr
     hosts.write_text(f"{HOSTS}expect: {{settings: {{net.core.somaxcon: '1'}}}}\n")
     told = netdiag("run", "here", "settings").stdout
     assert f'did you mean "net.core.somaxconn"? ({hosts}:2)' in told

@@ -2,6 +2,7 @@
 
 import getpass
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -10,6 +11,7 @@ import typer
 from bot.cli.change.halt import _confirm_resume
 from bot.core.change.approval import Vote
 from bot.core.change.kill_switch import Standstill
+from tests import phrases
 from tests.cli.conftest import Netdiag
 from tests.fakes.approval import change, proposed
 
@@ -41,8 +43,8 @@ def test_an_approver_stops_every_change_and_two_let_them_go_on(netdiag: Netdiag,
     write_policy(policy)
     done = netdiag("halt", "--reason", "bad\x1b rollout")
     assert done.exit_code == 0, done.output
-    assert "all changes are stopped: bad\\x1b rollout (me, " in done.stdout
-    assert "no changes are sent: bad" in netdiag("doctor", "none").stdout
+    assert "bad\\x1b rollout (me, " in done.stdout
+    assert re.search(r"✖ +kill switch .*: bad", netdiag("doctor", "none").stdout)
     asked = netdiag("resume", "--format", "json")
     assert asked.exit_code == 0
     said = json.loads(asked.stdout)
@@ -50,7 +52,7 @@ def test_an_approver_stops_every_change_and_two_let_them_go_on(netdiag: Netdiag,
     assert said["halted"].startswith("bad")
     again = netdiag("resume")
     assert again.exit_code == 1
-    assert "another person must ask too" in again.stdout
+    assert phrases.NEEDS_SECOND_PERSON in again.stdout
     assert "kill switch" in netdiag("doctor", "none").stdout
 
 

@@ -27,6 +27,7 @@ from bot.cli.operate import doctor
 from bot.core.errors import RequestError
 from bot.core.report.report import Risk
 from bot.settings import load_settings
+from tests import phrases
 from tests.adapters.ssh.servers import ME, Sshd, closed_port, fingerprint, missing, public, sshd
 from tests.cli.conftest import Netdiag
 
@@ -85,7 +86,7 @@ def test_from_nothing_to_hosts_that_are_read(
     assert re.search(r"1 host key as in \S+known_hosts: 127\.0\.0\.1\n", done.stdout)
     assert re.search(rf"{re.escape(fingerprint(new.host_key))} +ED25519 +{names[1]}\n", done.stdout)
     assert f"THE HOST KEY OF {names[2]}" in done.stdout
-    assert re.search(rf"unreachable +{names[3]}\n.*\n +→ check that sshd is running", done.stdout)
+    assert re.search(rf"unreachable +{names[3]}\n.*\n +→ {phrases.CHECK_SSHD}", done.stdout)
     assert "Nobody confirmed 1 host key" in done.stderr
     keys = Path("inventory/known_hosts")
     assert keys.read_text() == f"[127.0.0.1]:{one.port} {public(one.host_key)}\n"

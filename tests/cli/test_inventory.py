@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from tests import phrases
 from tests.cli.conftest import Netdiag
 
 
@@ -56,7 +57,7 @@ def test_an_ansible_project_is_used_as_it_is(nothing: Netdiag) -> None:
     done = nothing("inventory", "list", "--format", "json")
     assert [(host["name"], host["user"]) for host in json.loads(done.stdout)] == [("web1", "ops"), ("db1", "root")]
     assert "read by netdiag: " in done.stderr
-    assert "production:3: sw1 is left out: netdiag reads Linux over SSH" in done.stderr
+    assert f"production:3: sw1 is left out: {phrases.NOT_LINUX}" in done.stderr
 
 
 def test_netdiags_own_files_may_lie_elsewhere(nothing: Netdiag) -> None:
@@ -90,7 +91,7 @@ findings:
     ("expect", "status", "told"),
     [
         ("workers: 4", 1, "here should have 4 workers"),
-        ("wrokers: 4", 3, 'hosts.yaml:3: no playbook reads expect.wrokers; did you mean "workers"?'),
+        ("wrokers: 4", 3, f'hosts.yaml:3: {phrases.UNUSED_EXPECTATION} expect.wrokers; did you mean "workers"?'),
     ],
 )
 def test_a_playbook_sees_what_the_inventory_says_of_its_host(

@@ -8,6 +8,7 @@ import pytest
 from bot.adapters.store import find
 from bot.adapters.store.state_dir import prepare_state_dir
 from bot.core.errors import ConfigError, NoStore
+from tests import phrases
 from tests.cli.conftest import Netdiag
 from tests.fakes.places import let_others_in
 
@@ -22,7 +23,7 @@ NEEDY = [
 def test_what_needs_a_store_begins_none(netdiag: Netdiag, tmp_path: Path, words: str) -> None:
     done = netdiag(*words.split())
     assert isinstance(done.exception, NoStore)
-    assert str(done.exception).startswith(f"{tmp_path / 'state'}: there is no store in this directory")
+    assert str(done.exception).startswith(f"{tmp_path / 'state'}: {phrases.STORE_MISSING}")
     assert done.stdout == ""
     assert not (tmp_path / "state").exists()
 

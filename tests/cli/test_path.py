@@ -9,6 +9,7 @@ import pytest
 from bot.core.path.answer import PathCapture, PathReport, PathStatus
 from bot.core.path.question import PathQuestion
 from bot.engine.desk import DeskService
+from tests import phrases
 
 LINES = ("0.0 s: web-1 sends SYN. It leaves gw-1 by wan, and is not seen on db-1.", "db-1 sends no answer.")
 
@@ -38,7 +39,7 @@ def test_nothing_is_captured_for_strangers_or_for_a_file_that_cannot_be_written(
 ) -> None:
     file = tmp_path / "headers.pcapng"
     refused = netdiag("path", "here", "here:22", "--save", file)
-    assert "only people of policy.yaml" in str(refused.exception)
+    assert f"{phrases.CAPTURE_REFUSED}.yaml" in str(refused.exception)
     assert not file.exists()
     lost = netdiag("path", "here", "here:22", "--save", tmp_path)
     assert "choose another file" in str(lost.exception)

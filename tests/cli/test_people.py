@@ -10,6 +10,7 @@ from bot.app import open_app, terminal_actor
 from bot.core.change.approval import Transitioned, create_proposal
 from bot.core.faults.silence import SilenceRequest
 from bot.settings import load_settings
+from tests import phrases
 from tests.adapters.store.old import dump, old_store
 from tests.cli.conftest import Netdiag
 from tests.fakes.approval import change, ground
@@ -74,5 +75,5 @@ def test_a_file_of_another_program_gets_a_patch_and_nothing_else(netdiag: Netdia
 
 def test_nobody_is_added_whom_nothing_identifies(netdiag: Netdiag, policy: Path) -> None:
     assert "give --slack ID, --terminal LOGIN, or both" in str(netdiag("people", "add", "bob").exception)
-    assert "is not a Slack member id" in str(netdiag("people", "add", "bob", "--slack", "@bob").exception)
+    assert phrases.INVALID_MEMBER_ID in str(netdiag("people", "add", "bob", "--slack", "@bob").exception)
     assert policy.read_text() == POLICY

@@ -20,6 +20,7 @@ from bot.core.report.report import (
     Status,
     UndecidedFinding,
 )
+from tests import phrases
 from tests.adapters.slack.fake_slack import dead, finding, host, report, sick
 from tests.fakes.hostile_text import NAUGHTY
 
@@ -55,7 +56,7 @@ def test_what_packs_change_is_told_and_what_is_off_is_not_healthy() -> None:
     tuned = {"vrrp-moved": "off", "conntrack-full": "info", "conntrack.filled": 0.95}
     made = report(host(healthy=SIXTY)).model_copy(update={"tuned": tuned, "replaced": {"dns": "playbooks/dns.yaml"}})
     assert printed(made).splitlines()[1:] == [
-        "· switched off and not checked: vrrp-moved",
+        f"· {phrases.SWITCHED_OFF}: vrrp-moved",
         "· tuned: conntrack-full info, conntrack.filled 0.95",
         "· replaced by yours: dns",
     ]

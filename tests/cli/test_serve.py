@@ -8,6 +8,7 @@ import pytest
 
 from bot.app import serve
 from bot.core.errors import ConfigError
+from tests import phrases
 from tests.cli.conftest import Netdiag
 
 
@@ -39,4 +40,4 @@ def test_a_host_can_be_diagnosed_while_the_database_is_away(netdiag: Netdiag, mo
         monkeypatch.setenv("NETDIAG_STORE", store)
         done = netdiag("run", "here", "clock")
         assert (done.exit_code, "✔ ok  here" in done.output) == (0, True), done.output
-        assert "the store cannot be opened" in str(netdiag("changes", "list").exception)
+        assert phrases.STORE_UNAVAILABLE in str(netdiag("changes", "list").exception)

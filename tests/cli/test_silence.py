@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from tests import phrases
 from tests.cli.conftest import Netdiag
 
 pytestmark = pytest.mark.usefixtures("begun")
@@ -31,10 +32,10 @@ def test_a_silence_is_added_listed_and_ended(netdiag: Netdiag) -> None:
 
 def test_what_is_wrong_with_a_silence_is_told_with_its_remedy(netdiag: Netdiag, tmp_path: Path) -> None:
     for words, fault in [
-        (("all", "--for", "soon", "--reason", "x"), "not a duration; write 90s, 30m, 1h30m or 2d"),
+        (("all", "--for", "soon", "--reason", "x"), phrases.invalid_duration("soon")),
         (("all", "--for", "40d", "--reason", "x"), "30 days"),
         (("all", "--for", "2h", "--reason", " "), "needs a reason"),
-        (("nobody", "--for", "2h", "--reason", "x"), 'no host or group "nobody"'),
+        (("nobody", "--for", "2h", "--reason", "x"), phrases.unknown_target("nobody")),
         (("all", "rp-filter-dorps", "--for", "2h", "--reason", "x"), 'did you mean "rp-filter-drops"'),
     ]:
         done = netdiag("silence", "add", *words)
@@ -42,4 +43,4 @@ def test_what_is_wrong_with_a_silence_is_told_with_its_remedy(netdiag: Netdiag, 
         assert fault in f"{done.output} {done.exception}", words
     (tmp_path / "inventory" / "policy.yaml").write_text("people: {alice: {terminal: alice}}\n")
     done = netdiag("silence", "add", "all", "--for", "2h", "--reason", "x")
-    assert "not in the access policy" in f"{done.output} {done.exception}"
+    assert phrases.may_not_silence("alice") in f"{done.output} {done.exception}"

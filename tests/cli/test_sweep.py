@@ -22,6 +22,7 @@ from bot.core.timestamps import format_timestamp
 from bot.core.trends.outlook import MovedMeasure
 from bot.engine.change.worker import HEARTBEAT_KEY
 from netdiag_demo.fleet.replay import write_recorded_inventory
+from tests import phrases
 from tests.cli.conftest import Netdiag
 
 ROOT = Path(__file__).parents[2]
@@ -47,7 +48,7 @@ def place(tmp_path: Path, netdiag: Netdiag, monkeypatch: pytest.MonkeyPatch) -> 
 def test_the_list_without_a_store_says_so_and_makes_none(netdiag: Netdiag, tmp_path: Path) -> None:
     shown = netdiag("sweep")
     assert "The whole fleet" in shown.stdout
-    assert f"nothing is known of their runs: {tmp_path / 'state'}: there is no store" in shown.stderr
+    assert f"nothing is known of their runs: {tmp_path / 'state'}: {phrases.STORE_MISSING}" in shown.stderr
     assert not (tmp_path / "state").exists()
 
 
@@ -115,7 +116,7 @@ def test_a_pause_needs_a_reason_is_shown_and_is_taken_back(netdiag: Netdiag) -> 
         (("fleet", "--once", "--resume"), "give one of"),
         (("fleet", "--reason", "x"), "give --pause as well"),
         (("flet", "--once"), 'did you mean "fleet"'),
-        (("fleet", "--pause", "soon", "--reason", "x"), "is not a duration"),
+        (("fleet", "--pause", "soon", "--reason", "x"), phrases.invalid_duration("soon")),
         (("off",), "off is disabled: `enabled: false` in "),
     ],
 )
@@ -222,8 +223,7 @@ def test_a_digest_reads_from_what_is_new_to_what_was_held_back_and_nothing_of_a_
         "Measures that moved",
     ]
     found = [
-        text.index(words)
-        for words in (*order, "Suppressed", "switched off and not checked: vrrp-moved", "The last 2 runs")
+        text.index(words) for words in (*order, "Suppressed", f"{phrases.SWITCHED_OFF}: vrrp-moved", "The last 2 runs")
     ]
     assert found == sorted(found)
     assert "12,345 of 20,000 sockets" in text

@@ -56,6 +56,12 @@ def test_what_is_none_is_refused_with_an_example(text: str) -> None:
         parse_duration(text)
 
 
+def test_the_error_quotes_the_text() -> None:
+    with pytest.raises(RequestError) as caught:
+        parse_duration("soon")
+    assert str(caught.value) == '"soon" is not a duration; write 90s, 30m, 1h30m or 2d'
+
+
 def test_a_number_alone_is_in_seconds_where_it_may_be() -> None:
     assert (parse_seconds(" 0.5 "), parse_seconds("3s"), parse_seconds("2 min")) == (0.5, 3, 120)
 

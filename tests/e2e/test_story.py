@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Locator, Page, ViewportSize, expect, sync_playwright
 
+from tests import phrases
 from tests.conftest import CHROMIUM, find_chromium
 from tests.e2e.conftest import Demo
 
@@ -126,7 +127,7 @@ def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: De
     shoot(page, shots, "2-proposal")
 
     press(page, card, "Approve")
-    expect(thread(page)).to_contain_text("You asked for this fix, so", timeout=SLOW)
+    expect(thread(page)).to_contain_text(f"{phrases.OWN_CHANGE}, so", timeout=SLOW)
     shoot(page, shots, "3-refused")
     assert demo.somaxconn() == 128, "the asker's own click must change nothing"
 

@@ -12,6 +12,7 @@ from bot.core.path.flow import Flow, ask_about
 from bot.core.path.question import parse_question
 from bot.core.visit.probe import ParseError, Reading
 from bot.probes import flow_attempts, flow_route, flow_seen
+from tests import phrases
 
 NOT_ADDRESSES = ["$(id)", "::1%$(id)", "--service=other", "2130706433"]
 ROUTE = "forth 0 {to} via {via} dev eth0 src {source}\nasked {asked} 80 tcp - - 0\nname {name}\n"
@@ -36,7 +37,7 @@ def test_a_host_without_python_takes_the_destination_as_data(tmp_path: Path) -> 
 
 def test_the_zone_of_an_ipv6_address_must_be_an_interface_name() -> None:
     assert parse_question("web-1", "[fe80::1%eth0.5]:80").destination == "fe80::1%eth0.5"
-    with pytest.raises(RequestError, match="neither a host nor an address"):
+    with pytest.raises(RequestError, match=phrases.INVALID_ENDPOINT):
         parse_question("web-1", "[::1%$(id)]:80")
 
 

@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from bot import actions, probes
+from tests import phrases
 
 MODULE = '''"""Disks."""
 
@@ -46,7 +47,7 @@ disk.check = acme_netdiag:check
 disk.blind = acme_netdiag:blind
 """
 BROKEN = {
-    "probes disk_writes": "it would change the host: touch",
+    "probes disk_writes": f"it {phrases.PROBE_WRITES}: touch",
     "probes disk_mute": "MuteFacts.errors has no text that says what it means",
     "probes disk_lost": 'it needs "disk_errors", which is no probe of netdiag',
     "probes disk_other": 'it is named "disk_errors": both names must be the same',

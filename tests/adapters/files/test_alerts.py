@@ -7,6 +7,7 @@ import pytest
 from bot.adapters.files.alerts import FileAlerts, read_alerts
 from bot.core.alert.route import AlertRouting
 from bot.core.errors import ConfigError
+from tests import phrases
 
 SOUND = """\
 channel: C0ALERTS
@@ -142,5 +143,5 @@ def test_a_file_that_everybody_may_write_is_refused(tmp_path: Path) -> None:
     file = tmp_path / "alerts.yaml"
     file.write_text(SOUND)
     file.chmod(0o666)
-    with pytest.raises(ConfigError, match="the file is world-writable; run chmod o-w"):
+    with pytest.raises(ConfigError, match=f"{phrases.WORLD_WRITABLE}; run chmod o-w"):
         FileAlerts(tmp_path).routing()

@@ -8,6 +8,7 @@ import pytest
 
 from bot.adapters.files.playbooks.cases import run_case, run_cases
 from bot.adapters.files.playbooks.folders import PlaybookFolders
+from tests import phrases
 from tests.fakes.doctor import ACTIONS, HEAD, PROBES, playbook
 
 BOOK = playbook(
@@ -144,7 +145,7 @@ def test_a_visit_that_would_change_the_host_is_refused(tmp_path: Path, script: s
     file = tmp_path / "case.yaml"
     file.write_text("about: x\n" + FACTS + PASSES)
     told = run_case(file, BOOK, {**PROBES, "queues": replace(PROBES["queues"], script=script)})
-    assert any("would change the host" in line for line in told)
+    assert any(phrases.PROBE_WRITES in line for line in told)
 
 
 def test_what_only_other_probes_need_is_empty_unless_the_case_expects_it_to_be_unknown(tmp_path: Path) -> None:
@@ -166,7 +167,7 @@ def test_readings_go_through_the_parser(tmp_path: Path) -> None:
 def test_a_folder_is_run_as_a_whole(tmp_path: Path) -> None:
     (tmp_path / "test.yaml").write_text(HEAD + "  - {id: x, when: 'true', severity: info, say: x}\n")
     assert [verdict.wrong for verdict in run_cases(tmp_path, PROBES, ACTIONS)] == [
-        (f"test has no case in {tmp_path}/cases/test",)
+        (f"test {phrases.NO_CASE} {tmp_path}/cases/test",)
     ]
     (tmp_path / "cases" / "test").mkdir(parents=True)
     (tmp_path / "cases" / "tset").mkdir()

@@ -16,6 +16,7 @@ from bot.core.people import Actor
 from bot.core.playbook.expects import find_misfits
 from bot.core.report.request import RunRequest
 from bot.engine.diagnosis.run import plan_run
+from tests import phrases
 from tests.fakes.doctor import ACTIONS, HEAD, PROBES, playbook
 
 HOSTS = """\
@@ -63,7 +64,7 @@ def test_the_nearest_counts_and_names_of_several_places_are_put_together(tmp_pat
             "hosts: {a: }\ngroups:\n  x: {hosts: [a], expect: {n: 1}}\n  y: {hosts: [a], expect: {n: 2}}\n",
             'hosts.yaml:4: expect.n of host "a" differs in group x and group y; set it on the host',
         ),
-        ("hosts: {a: {expect: {ipvs: {x: []}}}}\n", "hosts.yaml:1: expect.ipvs: must be ADDRESS:PORT/PROTOCOL"),
+        ("hosts: {a: {expect: {ipvs: {x: []}}}}\n", f"hosts.yaml:1: expect.ipvs: {phrases.INVALID_SERVICE}"),
         ("hosts: {a: {expect: {reach: []}}}\n", "hosts.yaml:1: expect.reach of host a: write it under the"),
         ("hosts: {a: }\ndefaults: {expect: {n: 1}}\n", "hosts.yaml:2: write `expect` beside `defaults`"),
         ("hosts: {a: }\nlabels: {role: {expect: {n: 1}}}\n", 'hosts.yaml:2: "role" must be a label with its value'),
@@ -78,7 +79,7 @@ def test_what_contradicts_itself_is_refused_with_its_line(tmp_path: Path, text: 
 
 def test_a_label_that_no_host_has_is_told(tmp_path: Path) -> None:
     (note,) = read(tmp_path, HOSTS.replace("role=ingress:", "role=ingres:")).notes
-    assert note.endswith('hosts.yaml:11: no host has the label "role=ingres"; did you mean "role=ingress"?')
+    assert note.endswith(f"hosts.yaml:11: {phrases.unknown_target('role=ingres', 'role=ingress')}")
 
 
 ANSIBLE = """\
@@ -148,10 +149,14 @@ def test_what_no_playbook_understands_is_told_once_with_its_line_and_a_remedy(tm
     told = [(fault.what.rpartition("/")[2], fault.remedy, fault.wrong) for fault in found]
     undeclared = "declare it under `expects` of the playbook that needs it, or take it out"
     assert told == [
-        ('hosts.yaml:2: expect.workers: "many" is not of type integer', "correct the value (how many run)", True),
-        ("hosts.yaml:11: no playbook reads expect.files", undeclared, False),
         (
-            "hosts.yaml:11: no playbook reads expect.wrokers",
+            f'hosts.yaml:2: expect.workers: "many" {phrases.WRONG_TYPE} integer',
+            "correct the value (how many run)",
+            True,
+        ),
+        (f"hosts.yaml:11: {phrases.UNUSED_EXPECTATION} expect.files", undeclared, False),
+        (
+            f"hosts.yaml:11: {phrases.UNUSED_EXPECTATION} expect.wrokers",
             'write "workers", or another name if a playbook of your own reads it',
             True,
         ),

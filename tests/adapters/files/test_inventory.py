@@ -14,6 +14,7 @@ from bot.core.errors import ConfigError, RequestError
 from bot.core.hosts.host import Inventory, Transport
 from bot.core.hosts.selector import select_hosts
 from bot.core.path.expected import read_expected_paths
+from tests import phrases
 
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIPB0Oc0hYvS7wJ8sK5wEo9j7G8iU3fJp0z3m3S2v8b6V"
 
@@ -161,7 +162,7 @@ REFUSED = {
     ),
     "what is meant to be": (
         "hosts: {a: }\nexpect:\n  ipvs: {'192.0.2.1:80': ['192.0.2.11:80']}\n",
-        ["hosts.yaml:2: expect.ipvs: must be ADDRESS:PORT/PROTOCOL, such as 192.0.2.1:80/tcp, not '192.0.2.1:80'"],
+        [f"hosts.yaml:2: expect.ipvs: {phrases.INVALID_SERVICE}, such as 192.0.2.1:80/tcp, not '192.0.2.1:80'"],
     ),
     "expected paths": (
         (
@@ -172,7 +173,7 @@ REFUSED = {
             "    - web-1 > db-1\n"
         ),
         [
-            'hosts.yaml:6: expect.reach: no host has the label "role=wep"; did you mean "role=web"?',
+            f"hosts.yaml:6: expect.reach: {phrases.unknown_target('role=wep', 'role=web')}",
             'hosts.yaml:6: expect.reach: "db1" is no host of the inventory, and other names need their domain; did you',
             'hosts.yaml:7: expect.reach: unknown key "form"; did you mean "from"?',
             'hosts.yaml:7: expect.reach: "from" is missing; write {from: role=web, to: "db-1:5432"}',
@@ -421,7 +422,7 @@ REFUSED_ANSIBLE = {
     ),
     "range": ("hosts.ini", "[g]\nweb[1-3]\n", 'hosts.ini:2: "web[1-3]" has a broken range; write it like web[01:20]'),
     "circle": ("hosts.ini", "[a:children]\nb\n[b:children]\na\n[b]\nh\n", "is its own descendant; remove one group"),
-    "winrm": ("hosts.ini", "a ansible_connection=winrm\n", "hosts.ini:1: a is left out: netdiag reads Linux over SSH"),
+    "winrm": ("hosts.ini", "a ansible_connection=winrm\n", f"hosts.ini:1: a is left out: {phrases.NOT_LINUX}"),
     "section": ("hosts.ini", "[a:kids]\nb\n", 'hosts.ini:1: section "[a:kids]" is unknown; write [a], [a:children]'),
     "word": ("hosts.ini", "a b\n", 'hosts.ini:1: "b" is not a variable; write key=value'),
     "port": ("hosts.ini", "a:99999\n", "hosts.ini:1: a is left out: port must be a port from 1 to 65535"),

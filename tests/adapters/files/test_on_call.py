@@ -7,6 +7,7 @@ import pytest
 from bot.adapters.files.on_call import FileOnCall, read_on_call
 from bot.core.change.notices import NoticeRules, OnCallKind, OnCallSource
 from bot.core.errors import ConfigError
+from bot.core.people import explain_unknown_person
 from tests.fakes.approval import POLICY
 
 WHOLE = b"""
@@ -47,7 +48,7 @@ def test_the_whole_file_is_read() -> None:
     ("text", "said"),
     [
         ("on_call: {net-oncal: [{people: [bob]}]}", 'x:1: no group "net-oncal" in policy.yaml; known: net-oncall'),
-        ("on_call: {net-oncall: [{people: [bop]}]}", 'no person "bop" in policy.yaml; correct the name, or add'),
+        ("on_call: {net-oncall: [{people: [bop]}]}", explain_unknown_person("bop")),
         ("on_call: {net-oncall: []}", "x:1: net-oncall: nobody is on call; add a level"),
         ("on_call: {net-oncall: [{}]}", "write one of slack_usergroup, pagerduty_schedule or people"),
         ("on_call: {net-oncall: [{people: [bob], slack_usergroup: S0614TZR7}]}", "write one of slack_usergroup"),
@@ -60,7 +61,7 @@ def test_the_whole_file_is_read() -> None:
         ("on_call: {net-oncall: [{pagerduty_schedule: PI7DH85}]}", "nobody has an id in PagerDuty; add"),
         ("\npagerduty: {bob: bob@example.com}", 'x:2: bob: "bob@example.com" is not the id of a PagerDuty user'),
         ("pagerduty: {bob: PT23IWX, carol: PT23IWX}", "PT23IWX belongs to bob and to carol"),
-        ("pagerduty: {eve: PT23IWX}", 'no person "eve" in policy.yaml; correct the name, or add'),
+        ("pagerduty: {eve: PT23IWX}", explain_unknown_person("eve")),
         ("mentions:\n  next_after: soon", 'x:2: next_after: "soon" is not a duration; write 10m, 1h or never'),
         ("mentions: {per_hour: many}", "x:1: mentions.per_hour: "),
     ],

@@ -16,6 +16,7 @@ from bot.adapters.files.source import stat_files
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.errors import ConfigError
 from bot.core.playbook.params import bind_parameters
+from tests import phrases
 from tests.fakes.doctor import ACTIONS, PROBES, snapshot
 
 PLAYBOOK = """name: {name}
@@ -212,7 +213,7 @@ def test_own_cases_are_run_and_those_of_netdiag_are_not(place: PlaybookFolders) 
     )
     (place.own[0] / "pack.yaml").write_text("tune: {one: off}\n")
     results = {result.name: result.wrong for result in run_cases(place, PROBES, ACTIONS)}
-    assert results == {"mine": (f"mine has no case in {place.own[0]}/cases/mine",), "one/calm": ()}
+    assert results == {"mine": (f"mine {phrases.NO_CASE} {place.own[0]}/cases/mine",), "one/calm": ()}
 
 
 def test_a_change_of_the_tuning_is_a_new_version(place: PlaybookFolders) -> None:

@@ -11,6 +11,7 @@ from bot.core.change import policy as access
 from bot.core.change.policy import Policy, PolicyDenial
 from bot.core.errors import ConfigError
 from bot.core.report.report import Risk
+from tests import phrases
 from tests.fakes.approval import HOST
 
 EXAMPLE = Path(__file__).parents[3] / "inventory" / "policy.yaml"
@@ -54,11 +55,11 @@ def test_a_policy_means_what_it_says() -> None:
 
 
 FAULTS = [
-    ("people: {bob: {slack: '@bob'}}", '1: bob: "@bob" is not a Slack member id'),
-    ("people: {bob: {slack: bob@example.org}}", '1: bob: "bob@example.org" is not a Slack member id'),
-    ("people: {bob: {slack: Bob}}", '"Bob" is not a Slack member id'),
-    ("people: {bob: {slack: B0BOT}}", '"B0BOT" is not a Slack member id'),
-    ("people: {bob: {slack: U\u0410DMIN}}", "is not a Slack member id"),  # a Cyrillic A
+    ("people: {bob: {slack: '@bob'}}", f'1: bob: "@bob" {phrases.INVALID_MEMBER_ID}'),
+    ("people: {bob: {slack: bob@example.org}}", f'1: bob: "bob@example.org" {phrases.INVALID_MEMBER_ID}'),
+    ("people: {bob: {slack: Bob}}", f'"Bob" {phrases.INVALID_MEMBER_ID}'),
+    ("people: {bob: {slack: B0BOT}}", f'"B0BOT" {phrases.INVALID_MEMBER_ID}'),
+    ("people: {bob: {slack: U\u0410DMIN}}", phrases.INVALID_MEMBER_ID),  # a Cyrillic A
     ("people: {bob: {terminal: 'bob; id'}}", '"bob; id" is not a valid user name'),
     ("people: {bob: {}}", "1: bob has no identity"),
     ("people:\n  a: {slack: U0AAA}\n  b: {slack: U0AAA}", "3: slack:U0AAA belongs to a and to b"),
@@ -90,10 +91,10 @@ FAULTS = [
     ("rules:\n  - {risk: [low], aprove: never}", '2: unknown key "aprove" in rules.0; did you mean "approve"?'),
     ("self_approval: always", "1: "),
     ("peoples: {}", '1: unknown key "peoples"; did you mean "people"?'),
-    ("freeze:\n  - {weekly: freitag, why: x}", '2: "freitag" is not a weekly window'),
+    ("freeze:\n  - {weekly: freitag, why: x}", f'2: "freitag" {phrases.INVALID_WINDOW}'),
     ("freeze:\n  - {weekly: fri 16:00 - fri 16:00, why: x}", "2: "),
     ("freeze:\n  - {from: tomorrow, why: x}", '2: "tomorrow" is not a time'),
-    ("freeze:\n  - {why: x}", "2: set either `weekly`, or `from` and `until`"),
+    ("freeze:\n  - {why: x}", f"2: {phrases.INCOMPLETE_WINDOW}"),
     ("freeze:\n  - {weekly: mon 01:00 - mon 02:00, zone: Mars/Phobos, why: x}", '2: unknown time zone "Mars/Phobos"'),
     ("freeze:\n  - {weekly: mon 01:00 - mon 02:00, zone: ../../etc/passwd, why: x}", "2: "),
     ("halt: {people: 0}", "1: "),

@@ -19,8 +19,10 @@ from bot.core.change.policy import Policy
 from bot.core.errors import ConfigError
 from bot.core.faults.lifecycle import FaultTuning
 from bot.core.hosts.window import is_window_open
+from bot.core.people import explain_unknown_person
 from bot.core.playbook.playbook import Playbook
 from bot.core.sweep.sweep import CronSchedule, IntervalSchedule, Overlap, QuietMode, Sweep, SweepConfig
+from tests import phrases
 
 ROOT = Path(__file__).parents[3]
 INVENTORY = load_inventory(ROOT / "inventory")
@@ -138,14 +140,14 @@ FAULTS = [
     (one(every="", cron="'@every 5m'"), '4: "@every 5m" is no cron; write `every: 5m` instead of `cron`'),
     (one(zone="Europe/Berlim"), '5: unknown time zone "Europe/Berlim"; did you mean "Europe/Berlin"?'),
     (one(zone="../../etc/passwd"), "5: unknown time zone"),
-    (one(target="ingres"), '4: no host or group "ingres"; did you mean "ingress"?'),
-    (one(target="role=wörker"), '4: no host has the label "role=wörker"; did you mean "role=worker"?'),
+    (one(target="ingres"), f"4: {phrases.unknown_target('ingres', 'ingress')}"),
+    (one(target="role=wörker"), f"4: {phrases.unknown_target('role=wörker', 'role=worker')}"),
     (one(target="'all,!all'"), "4: no hosts match"),
     (one(playbooks="[listen-queu]"), '5: no playbook "listen-queu"; did you mean "listen-queue"?'),
     (one(playbooks="[ports, ports]"), '5: playbook "ports" is given twice; keep one'),
     (one(playbooks="[ports]", params="{prot: 80}"), '6: no parameter "prot" in ports'),
-    (one(playbooks="[listen-queue]", params="{port: web}"), '6: port: "web" is not of type integer'),
-    (one(owner="alise"), '5: owner: no person "alise" in policy.yaml; correct the name, or add'),
+    (one(playbooks="[listen-queue]", params="{port: web}"), f'6: port: "web" {phrases.WRONG_TYPE} integer'),
+    (one(owner="alise"), f"5: owner: {explain_unknown_person('alise')}"),
     (one(channel="'#netops'"), '5: "#netops" is not a channel id; use one like C024BE7LH'),
     (one(jitter="10m"), "5: jitter: 10 min exceeds half the shortest interval (15 min)"),
     (
@@ -157,8 +159,11 @@ FAULTS = [
     (one(catch_up="30d"), "5: catch_up: 30d is not between 0 s and 168 h"),
     (one(overlap="both"), "5: sweeps.fleet.overlap: must be skip or wait"),
     (one(quiet="yes"), "5: sweeps.fleet.quiet: must be digest, line or silent"),
-    (one(quiet_hours="[nightly]"), '5: "nightly" is not a weekly window; write "fri 16:00 - mon 07:00", "daily 22:00'),
-    (one(quiet_hours="[mo 22:00 - 07:00]"), "is not a weekly window"),
+    (
+        one(quiet_hours="[nightly]"),
+        f'5: "nightly" {phrases.INVALID_WINDOW}; write "fri 16:00 - mon 07:00", "daily 22:00',
+    ),
+    (one(quiet_hours="[mo 22:00 - 07:00]"), phrases.INVALID_WINDOW),
     (one(quiet_hours="[mon-fry 22:00 - 07:00]"), 'unknown day "fry"; did you mean "fri"?'),
     (one(quiet_hours="22:00 - 07:00"), "5: sweeps.fleet.quiet_hours: must be a list"),
     (one(thresholds="{open_after: 0}"), "5: sweeps.fleet.thresholds.open_after: must be at least"),
@@ -172,8 +177,8 @@ FAULTS = [
         "defaults:\n  thresholds: {horizon: soon}\nsweeps:\n  a: {every: 1h, target: all}",
         '2: horizon: "soon" is not a duration',
     ),
-    ("maintenance:\n  - {why: x, weekly: sun}", '2: "sun" is not a weekly window'),
-    ("maintenance:\n  - {why: x}", "2: set either `weekly`, or `from` and `until`"),
+    ("maintenance:\n  - {why: x, weekly: sun}", f'2: "sun" {phrases.INVALID_WINDOW}'),
+    ("maintenance:\n  - {why: x}", f"2: {phrases.INCOMPLETE_WINDOW}"),
     ("maintenance:\n  - {why: x, from: 2030-01-02T00:00, until: 2030-01-01T00:00}", "2: ends "),
     ("messages_per_hour: 0", "1: messages_per_hour: must be at least 1"),
     ("[]", "1: "),
@@ -215,7 +220,7 @@ def test_a_file_that_breaks_keeps_the_plan_before_and_says_so_and_one_that_is_me
     file.write_text(one(every="soon"))
     assert source.plan().sweeps["fleet"].when == IntervalSchedule(900)
     assert f"{file}:3:" in source.trouble
-    assert "the sweep fleet stays as it was until the file is corrected" in source.trouble
+    assert f"the sweep fleet stays as it was {phrases.UNTIL_CORRECTED}" in source.trouble
     file.write_text(one(every="20m"))
     assert source.plan().sweeps["fleet"].when == IntervalSchedule(1200)
     assert source.trouble == ""
@@ -245,7 +250,7 @@ def test_at_a_start_an_error_stops_only_its_sweep(  # noqa: PLR0917 - fixtures a
     policy = Policy(version="1", people={"bob": frozenset({"terminal:bob"})})
     source = FileSweepConfig(tmp_path, INVENTORY, world.playbooks, lambda: policy)
     assert "".join(source.plan().sweeps) == running
-    assert source.trouble.endswith(f"{said} until the file is corrected")
+    assert source.trouble.endswith(f"{said} {phrases.UNTIL_CORRECTED}")
     assert [one.channel for one in source.plan().stopped if one.name == "a"] in ([], ["C0OPS"])
     with pytest.raises(ConfigError):
         source.load()
@@ -267,14 +272,14 @@ def test_a_new_sweep_is_taken_while_the_entry_of_another_has_an_error(tmp_path: 
         "a": IntervalSchedule(3600),
         "c": IntervalSchedule(7200),
     }
-    assert source.trouble.endswith("the sweep a stays as it was until the file is corrected")
+    assert source.trouble.endswith(f"the sweep a stays as it was {phrases.UNTIL_CORRECTED}")
 
 
 def test_a_file_that_was_never_good_sweeps_nothing_and_says_so(tmp_path: Path, world: SweepReferences) -> None:
     (tmp_path / FILE).write_text("sweeps: [")
     source = FileSweepConfig(tmp_path, INVENTORY, world.playbooks)
     assert not source.plan().sweeps
-    assert "no sweeps run until the file is corrected" in source.trouble
+    assert f"no sweeps run {phrases.UNTIL_CORRECTED}" in source.trouble
     with pytest.raises(ConfigError):
         source.load()
 

@@ -17,6 +17,7 @@ from bot.core.hosts.host import Inventory
 from bot.core.live_mapping import LiveMapping
 from bot.core.playbook.playbook import Playbook
 from bot.engine.pinned import pin_inventory
+from tests import phrases
 
 ONE, TWO = "hosts: {node-1: {}}\n", "hosts: {node-1: {}, node-2: {}}\n"
 SWEEPS = "sweeps: {fleet: {every: 1h, target: TARGET}}\n"
@@ -80,7 +81,8 @@ async def test_a_broken_version_is_refused_with_its_place_once_and_the_one_befor
     assert await files.look(4) == [("files.refused", "inventory")]
     assert list(files.hosts.live().hosts) == ["node-1"]
     assert "hosts.yaml:2: " in files.hosts.trouble
-    assert "UTC stays in force until the file is corrected" in files.hosts.trouble
+    assert f"{files.hosts.since:%H:%M} UTC" in files.hosts.consequence
+    assert files.hosts.consequence in files.hosts.trouble
     files.write("hosts.yaml", ONE)
     assert await files.look() == [("files.taken", "inventory")]
     assert files.hosts.trouble == ""
@@ -92,7 +94,7 @@ async def test_a_sweep_of_a_host_that_is_gone_is_told(files: Files) -> None:
     await files.look()
     files.write("hosts.yaml", ONE)
     assert await files.look() == [("files.taken", "inventory"), ("files.refused", "sweeps")]
-    assert 'no host or group "node-2"' in files.sweeps.trouble
+    assert phrases.unknown_target("node-2") in files.sweeps.trouble
 
 
 async def test_a_broken_policy_is_told_and_not_in_force(files: Files) -> None:

@@ -11,6 +11,7 @@ from typing import Any
 import aiohttp
 import pytest
 
+from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT
 from bot.adapters.store import connect
 from bot.app import App, open_app, terminal_actor
 from bot.app.serve import run_bot
@@ -18,6 +19,7 @@ from bot.core.report.request import RunRequest
 from bot.engine.comeback import Pauses
 from bot.settings import Settings, load_settings
 from netdiag_demo.slack import LocalSlack
+from tests import phrases
 from tests.adapters.store.databases import cluster, missing, silence
 from tests.fakes.alerts import body, raw
 from tests.fakes.notifications import said
@@ -108,12 +110,12 @@ async def test_slack_and_the_database_may_come_back_after_the_bot(
                         "http_503" not in (away := await until_ready(settings, {"slack", "store", "alerts"}))["slack"]
                     ):
                         pass
-                assert "the store cannot be opened" in away["store"]
+                assert phrases.STORE_UNAVAILABLE in away["store"]
                 assert await post_alert(settings) == 503, "Alertmanager sends it again"
                 slack.faults.disarm()
                 async with asyncio.timeout(60):
                     await ready.wait()
-                assert "The store cannot be written" in await ask(slack, "status")
+                assert STORE_DOWN_TEXT in await ask(slack, "status")
                 sockets.symlink_to((await asyncio.to_thread(server.enter_context, cluster())).rpartition("=")[2])
                 assert await until_ready(settings) == {}
                 assert await post_alert(settings) == 200

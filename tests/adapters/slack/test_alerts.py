@@ -11,6 +11,7 @@ from bot.core.change.approval import ChangeRecord, ChangeState, Effect
 from bot.core.report.report import HostReport, Status
 from bot.engine.change.propose import proposal_of_record
 from bot.engine.ports.chat import MessageLocation
+from tests import phrases
 from tests.adapters.slack.fake_slack import finding, host, report, sick
 from tests.adapters.slack.test_live import Bot, actions
 from tests.fakes.approval import change
@@ -68,19 +69,19 @@ async def test_critical_harm_is_a_message_of_its_own_that_follows_the_truth(bot:
     for _ in range(2):
         await alerts.diagnose(receipt, "r9", sick())
     alert, harm = bot.slack.messages("#netops")
-    assert harm.text == f"{HARMED} A fix waits for approval."
+    assert harm.text == f"{HARMED} {phrases.FIX_AWAITS_APPROVAL}."
     assert actions(harm) == ["run.evidence", "run.again"]
     assert said(alert) == "▲ 1 alert firing: Errors firing: Errors node-3: See the diagnosis"
     assert f"p{harm.ts.replace('.', '')}" in str(alert.blocks)
     assert (await bot.card("c0alert00")).thread_ts == harm.ts
 
     await alerts.resolve("Errors")
-    assert shown(bot, "node-3: the alert is resolved.").count("When it was read: nginx drops") == 1
+    assert shown(bot, "node-3: the alert is resolved.").count(f"{phrases.PAST_IMPACT}: nginx drops") == 1
     await bot.front._cards.verdicts.compare(report(sick(), run="r8"), PostedMessage("C0NETOPS", "9.9"))
     assert alerts.told[1].startswith(HARMED), "a sweep found that it is still so"
     await alerts.resolve("Errors")
     await alerts.fire("Errors")
-    assert alerts.told == ["▲ 1 alert firing: Errors", f"{HARMED} A fix waits for approval."]
+    assert alerts.told == ["▲ 1 alert firing: Errors", f"{HARMED} {phrases.FIX_AWAITS_APPROVAL}."]
 
     well = host(healthy=("accept-queue-overflow",))
     await alerts.diagnose(receipt, "r10", well)
@@ -123,7 +124,7 @@ async def test_the_diagnosis_stands_in_the_alert_over_the_limit_and_where_the_ch
     await alerts.diagnose(receipt, "r9", sick())
     assert [text.startswith(HARMED) for text in alerts.told] == [True]
     await alerts.diagnose(await alerts.fire("Later"), "r10", sick())
-    assert alerts.told[1:] == ["▲ 1 alert firing: Later", f"{HARMED} Mend it by hand."], "nobody had heard it"
+    assert alerts.told[1:] == ["▲ 1 alert firing: Later", f"{HARMED} {phrases.FIX_MANUALLY}."], "nobody had heard it"
 
     bot.desk.hosts = (sick("node-1"),)
     await bot.slack.command("alice", "#netops", "/netdiag node-1")
@@ -173,5 +174,5 @@ async def test_killed_after_any_write_the_harm_is_told_once(bot: Bot) -> None:
         except Killed:
             bot.front.herald = SlackSweepMessages(api, bot.journal, bot.front._cards)
             await alerts.diagnose(receipt, f"r{writes}", seen)
-        assert [text for text in alerts.told if harm in text] == [f"node-3: {harm}. Mend it by hand."], writes
+        assert [text for text in alerts.told if harm in text] == [f"node-3: {harm}. {phrases.FIX_MANUALLY}."], writes
     assert writes > 8, "there is something to die at"

@@ -9,6 +9,7 @@ from bot.adapters.slack.views.blocks import Message
 from bot.core.change.approval import ChangeState, Effect, Vote
 from bot.core.change.notices import Notice, NoticeState, NoticeStep
 from bot.core.timestamps import format_timestamp
+from tests import phrases
 from tests.fakes.approval import BOB, change, proposed
 from tests.fakes.clock import START
 
@@ -32,10 +33,10 @@ def read(message: Message) -> str:
 @pytest.mark.parametrize(
     ("step", "around", "said"),
     [
-        (NoticeStep.ASK, scene("bob"), "alice asks you to approve a fix.node-3: "),
+        (NoticeStep.ASK, scene("bob"), f"alice {phrases.APPROVAL_REQUEST}.node-3: "),
         (NoticeStep.ASK, scene("bob", "carol", "erin"), "alice asks you, carol or erin to approve a fix."),
         (NoticeStep.ASK, scene("bob", "carol", people=2), "alice asks you and carol to approve a fix."),
-        (NoticeStep.ASK, scene("bob", asker="schedule:nightly"), "The sweep nightly asks you to approve a fix"),
+        (NoticeStep.ASK, scene("bob", asker="schedule:nightly"), f"The sweep nightly {phrases.APPROVAL_REQUEST}"),
         (NoticeStep.ASK, replace(scene("bob"), asked_by="bob"), "Your fix waits for your approval."),
         (
             NoticeStep.MORE,
@@ -54,7 +55,7 @@ def read(message: Message) -> str:
         (
             NoticeStep.ASK,
             replace(scene("bob"), halted="rollout"),
-            "The fix on node-3 is on hold.All changes are stopped",
+            f"The fix on node-3 is on hold.{phrases.HALTED}",
         ),
         (NoticeStep.ASK, scene("bob", state=ChangeState.DENIED, denied_by="carol"), "carol denied the fix on node-3."),
         (
@@ -92,5 +93,5 @@ def test_who_is_called_once_for_many_hosts_reads_how_many_more_wait() -> None:
 def test_a_phone_shows_what_users_suffer() -> None:
     notice = Notice(step=NoticeStep.ASK, name="bob", slack="U0BOB", at=AT)
     text = build_direct_notice(scene("bob", "carol"), notice).text
-    assert text == f"alice asks you to approve a fix. node-3: {HARM}."
+    assert text == f"alice {phrases.APPROVAL_REQUEST}. node-3: {HARM}."
     assert len(text) <= 100

@@ -17,6 +17,8 @@ from bot.adapters.slack.command import (
 )
 from bot.adapters.slack.typed_names import Misread
 from bot.core.errors import RequestError
+from bot.core.faults.silence import parse_silence
+from tests import phrases
 
 PLAYBOOKS = ("listen-queue", "socket-leak")
 TARGETS = ("all", "ingress", "node-1", "node-3", "node-4", "status-1", "role=ingress", "10.0.0.9")
@@ -122,9 +124,9 @@ REFUSED: dict[str, str] = {
     "sweep nightly pause": "missing or invalid duration",
     "sweep nightly pause the move": "missing or invalid duration",
     "sweep nightly pause 2h": "needs a reason",
-    "silence": "the target is missing",
-    "silence node-3 for 2h": "the reason is missing",
-    "silence node-3 because x": "the duration is missing",
+    "silence": phrases.error_of(parse_silence, ""),
+    "silence node-3 for 2h": phrases.error_of(parse_silence, "node-3 for 2h"),
+    "silence node-3 because x": phrases.error_of(parse_silence, "node-3 because x"),
     "unsilence": "needs an id",
     "sockets": "needs a target",
     "restart node-3 nginx now-ish": "restart HOST SERVICE because REASON",
@@ -250,7 +252,7 @@ def test_commands_are_read_as_meant(text: str, command: Command) -> None:
 
 @pytest.mark.parametrize(("text", "hint"), REFUSED.items(), ids=lambda value: value[:20])
 def test_what_cannot_be_read_is_refused_with_a_hint(text: str, hint: str) -> None:
-    with pytest.raises(RequestError, match=hint):
+    with pytest.raises(RequestError, match=re.escape(hint)):
         parse_command(text, PLAYBOOKS, TARGETS)
 
 

@@ -25,6 +25,7 @@ from bot.core.timestamps import format_timestamp
 from bot.engine.ports.desks import SweepList
 from netdiag_demo.slack import LocalSlack
 from netdiag_demo.slack.organisation import Organisation
+from tests import phrases
 from tests.adapters.slack.test_live import MANIFEST, asked, make
 from tests.fakes.approval import change, proposed
 from tests.fakes.clock import START, FakeClock
@@ -136,7 +137,7 @@ async def exercise(slack: LocalSlack) -> None:
     await bot.start()
     _, card = await asked(bot)
     await slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.card_says("c10aaaa", "Approved by")
+    await bot.approved_card("c10aaaa")
     await slack.command("alice", "#netops", "/netdiag")
     await slack.until(lambda: slack.views("alice"))
     await slack.click_view("alice", "form.target", "node-3")
@@ -285,4 +286,4 @@ def test_answers_without_rows_say_so() -> None:
         talk.history_message("h", [], [], START),
     ):
         assert find_violations(message.body()) == []
-    assert "No sweeps are configured" in plans.format_sweep_table(SweepList(), START).text
+    assert phrases.NO_SWEEPS in plans.format_sweep_table(SweepList(), START).text

@@ -18,6 +18,7 @@ from bot.core.sweep.digest import Digest, NewsKind, Suppressed, UnknownHosts
 from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import Pause
 from bot.engine.ports.desks import SweepList, SweepStatus
+from tests import phrases
 from tests.adapters.slack.fake_slack import NOW, SWEEP, digest, finding, host, item, place, report, sick, still
 from tests.adapters.slack.rendered import digest_messages
 from tests.fakes.hostile_text import NAUGHTY, markup_left
@@ -184,7 +185,7 @@ def test_the_thread_has_the_steps_by_hand_for_what_is_new_and_for_nothing_else()
     whole = report(sick("node-3"), host("node-4", Status.CRITICAL, findings=(other, known)))
     news = (first, item(NewsKind.NEW, "node-4", id="other"))
     told = [message.text for message in words.build_digest_thread(SWEEP, digest(items=news), whole).messages]
-    assert told == [f"{name}: nginx drops about 40 connections a second. Mend it by hand." for name in NEW]
+    assert told == [f"{name}: nginx drops about 40 connections a second. {phrases.FIX_MANUALLY}." for name in NEW]
 
 
 def test_what_left_the_inventory_is_told_as_that_and_not_as_well() -> None:

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from bot.adapters.slack import SlackFront, create_slack_clients
-from bot.adapters.slack.inbound.inbox import Inbox
+from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT, Inbox
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.preflight import check_workspace
 from bot.adapters.slack.session import clean_environment, is_loopback
@@ -22,6 +22,7 @@ from bot.core.sweep.next_run import LEASE
 from bot.engine.ports import value_kinds
 from bot.engine.ports.store import Amend, JournalDown, Place, Values
 from netdiag_demo.slack import DeliveryTiming, LocalSlack, StoredMessage, UserGroup
+from tests import phrases
 from tests.adapters.slack.fake_slack import FakeDesk, finding, host
 from tests.adapters.slack.test_live import CATALOG, MANIFEST, OPEN, Bot, actions, asked, denied, make, quick_queue, read
 from tests.adapters.ssh.servers import closed_port
@@ -51,14 +52,14 @@ async def test_an_edit_that_slack_refused_for_now_is_made_later(bot: Bot) -> Non
     _, card = await asked(bot)
     bot.slack.faults.arm("error", "chat.update", error="internal_error", times=2)
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.card_says("c10aaaa", "Approved by")
+    await bot.approved_card("c10aaaa")
 
 
 async def test_an_outage_of_slack_is_outlived(bot: Bot) -> None:
     _, card = await asked(bot)
     bot.slack.faults.arm("status", "chat.update", status=503, times=2)
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.card_says("c10aaaa", "Approved by")
+    await bot.approved_card("c10aaaa")
     bot.slack.faults.arm("status", "users.info", status=503)
     bot.slack.faults.arm("status", "conversations.info", status=503)
     await denied(bot, "carol", card.ts)
@@ -86,7 +87,7 @@ async def test_who_asks_while_slack_puts_off_everything_is_told_so_and_answered_
     bot.slack.faults.arm("rate_limit", "conversations.info", retry_after=60)
     bot.slack.faults.arm("rate_limit", "users.info", retry_after=60, times=8)
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.card_says("c10aaaa", "Approved by")
+    await bot.approved_card("c10aaaa")
     await bot.end()
 
 
@@ -110,7 +111,7 @@ async def test_while_the_store_is_busy_people_are_acknowledged_and_hear_later_wh
     bot.journal.down = "disk full"
     free.set()
     await bot.slack.until(lambda: bot.slack.ephemerals("bob"))
-    assert "The store cannot be written" in bot.slack.ephemerals("bob")[-1].text
+    assert STORE_DOWN_TEXT in bot.slack.ephemerals("bob")[-1].text
     bot.journal.down = ""
 
 
@@ -170,9 +171,9 @@ async def test_a_late_writer_does_not_turn_a_card_back(bot: Bot) -> None:
     _, card = await asked(bot)
     before = bot.journal.records["c10aaaa"]
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.card_says("c10aaaa", "Approved by")
+    await bot.approved_card("c10aaaa")
     await bot.front._cards.show(before)
-    assert "Approved by" in read(bot.slack.message("#netops", card.ts))
+    assert "change.approve" not in actions(bot.slack.message("#netops", card.ts))
 
 
 async def test_a_click_counts_also_before_it_is_stored_where_the_card_is(
@@ -199,7 +200,8 @@ async def test_a_click_counts_also_before_it_is_stored_where_the_card_is(
     await bot.slack.command("alice", "#netops", "/netdiag node-3")
     await bot.slack.until(cards)
     assert await bot.slack.click("bob", "#netops", cards()[0].ts, "change.approve")
-    await bot.slack.until(lambda: "Approved by" in read(cards()[0]))
+    await bot.slack.until(lambda: "change.approve" not in actions(cards()[0]))
+    assert bot.journal.records["c10aaaa"].state is ChangeState.APPROVED
 
 
 async def test_a_deleted_card_stops_nothing(bot: Bot) -> None:
@@ -230,7 +232,7 @@ async def test_a_lookup_that_fails_refuses_the_click(bot: Bot) -> None:
     assert "could not be looked up: fatal_error" in bot.slack.ephemerals("bob")[-1].text
     assert bot.journal.records["c10aaaa"].state is ChangeState.PENDING
     assert await bot.slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.card_says("c10aaaa", "Approved by")
+    await bot.approved_card("c10aaaa")
 
 
 async def test_a_channel_that_cannot_be_looked_up_refuses_the_click(bot: Bot) -> None:
@@ -249,7 +251,7 @@ async def test_an_exhausted_response_url_falls_back_to_a_message_for_the_presser
     bot.slack.exhaust_response_urls()
     await pressing
     await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
-    assert "You asked for this fix" in bot.slack.ephemerals("alice")[-1].text
+    assert phrases.OWN_CHANGE in bot.slack.ephemerals("alice")[-1].text
 
 
 async def test_a_form_whose_trigger_expired_says_what_to_type_instead_and_breaks_nothing(bot: Bot) -> None:

@@ -5,6 +5,7 @@ import pytest
 from bot.core.change.approval import ChangeState
 from bot.core.people import Actor, Standing
 from netdiag_demo.slack import StoredMessage
+from tests import phrases
 from tests.adapters.slack.test_digest import said
 from tests.adapters.slack.test_live import Bot, actions, asked, make
 
@@ -18,10 +19,10 @@ async def ask(bot: Bot, person: str, typed: str) -> str:
 
 
 async def test_one_approver_stops_every_change_and_two_let_them_go_on(bot: Bot) -> None:
-    assert "No change is sent any more." in await ask(bot, "alice", "halt it's *bad* <!channel>")
+    assert f"{phrases.HALT_CONFIRMED}." in await ask(bot, "alice", "halt it's *bad* <!channel>")
     assert (await bot.journal.halted()).startswith("it's *bad* <!channel> (alice, ")
     assert "alice agreed. 1 more must: " in await ask(bot, "alice", "resume")
-    assert "another person must ask too" in await ask(bot, "alice", "resume")
+    assert phrases.NEEDS_SECOND_PERSON in await ask(bot, "alice", "resume")
     assert "Changes go on." in await ask(bot, "bob", "resume")
     assert await bot.journal.halted() == ""
 
@@ -43,9 +44,7 @@ async def test_it_works_after_a_mention_and_everybody_in_the_thread_reads_it(bot
     root = (await bot.slack.post_as("bob", "#netops", "everything is on fire")).message
     assert root is not None
     await bot.slack.post_as("alice", "#netops", "@netdiag halt everything is on fire", root.ts)
-    await bot.slack.until(
-        lambda: "No change is sent any more" in " ".join(map(said, bot.slack.thread("#netops", root.ts)))
-    )
+    await bot.slack.until(lambda: phrases.HALT_CONFIRMED in " ".join(map(said, bot.slack.thread("#netops", root.ts))))
     assert (await bot.journal.halted()).startswith("everything is on fire")
 
 
@@ -54,9 +53,7 @@ async def test_a_reason_names_people_and_channels_as_its_author_saw_them(bot: Bo
         await bot.slack.post_as("alice", "#netops", "@netdiag halt ask @bob in #netops & <b> @here first")
     ).message
     assert posted is not None
-    await bot.slack.until(
-        lambda: "No change is sent any more" in " ".join(map(said, bot.slack.thread("#netops", posted.ts)))
-    )
+    await bot.slack.until(lambda: phrases.HALT_CONFIRMED in " ".join(map(said, bot.slack.thread("#netops", posted.ts))))
     assert (await bot.journal.halted()).startswith("ask @bob in #netops & <b> @here first")
 
 
@@ -69,10 +66,10 @@ async def hears(bot: Bot, words: str) -> StoredMessage:
 async def test_the_channel_where_a_change_waits_hears_it_once_and_sees_what_would_run(bot: Bot) -> None:
     _, card = await asked(bot)
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.card_says("c10aaaa", "Approved by")
+    await bot.approved_card("c10aaaa")
     alice = Standing(Actor("terminal", "alice"))
     assert (await bot.desk.halt(alice, "bad rollout")).moved, "at a terminal, not in Slack"
-    told = await hears(bot, "All changes are stopped, 1 fix waits")
+    told = await hears(bot, f"{phrases.HALTED}, 1 fix waits")
     assert "alice stopped them at" in said(told)
     assert "2 approvers must agree. Nobody has yet." in said(told)
     assert "Then at once: node-3: net.core.somaxconn 128 -> 4096" in said(told)
@@ -81,8 +78,8 @@ async def test_the_channel_where_a_change_waits_hears_it_once_and_sees_what_woul
     await bot.start()
     try:
         await bot.front._halts.look()
-        assert len([one for one in bot.slack.messages("#netops") if "are stopped" in said(one)]) == 1
-        assert "All changes are stopped" in await ask(bot, "bob", "status")
+        assert len([one for one in bot.slack.messages("#netops") if phrases.HALTED in said(one)]) == 1
+        assert phrases.HALTED in await ask(bot, "bob", "status")
 
         await bot.slack.click("alice", "#netops", told.ts, "halt.resume")
         await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
@@ -103,11 +100,11 @@ async def test_the_channel_where_a_change_waits_hears_it_once_and_sees_what_woul
         assert bot.journal.records["c10aaaa"].state is ChangeState.DENIED
         await bot.slack.open_home("bob")
         await bot.slack.until(lambda: bot.slack.home("bob"))
-        assert "All changes are stopped" in str(bot.slack.home("bob"))
+        assert phrases.HALTED in str(bot.slack.home("bob"))
         await bot.slack.click_view("bob", "halt.resume", view=bot.slack.home("bob"))
         await hears(bot, "Changes go on. alice and bob agreed.")
         assert "alice had stopped all changes" in said(bot.slack.message("#netops", told.ts))
         assert not await bot.journal.halted()
-        await bot.slack.until(lambda: "All changes are stopped" not in str(bot.slack.home("bob")))
+        await bot.slack.until(lambda: phrases.HALTED not in str(bot.slack.home("bob")))
     finally:
         await bot.end()

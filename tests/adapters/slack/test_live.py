@@ -2,8 +2,9 @@
 
 import asyncio
 import json
+import re
 import time
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
@@ -17,6 +18,7 @@ from bot.adapters.slack.outbound.api import PostedMessage
 from bot.adapters.slack.outbound.call_queue import CallQueue
 from bot.adapters.slack.receipts import CardReceipt, RunThread
 from bot.adapters.slack.views.blocks import Message
+from bot.adapters.slack.views.card_progress import WORDINGS
 from bot.blockkit import find_violations
 from bot.core.audit import AuditEvent
 from bot.core.change.action_help import describe_action
@@ -40,6 +42,7 @@ from bot.engine.change.propose import proposal_of_record
 from bot.engine.comeback import Pauses
 from bot.engine.ports import value_kinds
 from netdiag_demo.slack import LocalSlack, StoredMessage
+from tests import phrases
 from tests.adapters.slack.fake_slack import DONE, FakeDesk, finding, host, report, sick
 from tests.adapters.ssh.servers import closed_port
 from tests.fakes.approval import ground, plan
@@ -106,10 +109,29 @@ class Bot:
                 receipt = self.journal.memory.get(("card", change), {})
         return self.slack.message(receipt["channel"], receipt["ts"])
 
-    async def card_says(self, change: str, words: str) -> StoredMessage:
+    async def card_where(self, change: str, condition: Callable[[StoredMessage], object]) -> StoredMessage:
+        """Wait until the card of a change meets a condition."""
         receipt = self.journal.memory["card", change]
-        await self.slack.until(lambda: words in read(self.slack.message(receipt["channel"], receipt["ts"])))
+        await self.slack.until(lambda: condition(self.slack.message(receipt["channel"], receipt["ts"])))
         return self.slack.message(receipt["channel"], receipt["ts"])
+
+    async def card_says(self, change: str, words: str) -> StoredMessage:
+        return await self.card_where(change, lambda card: words in read(card))
+
+    async def card_in(self, change: str, moment: str) -> StoredMessage:
+        """Wait until the card has a heading of this moment, such as "expired". `cards.yaml` pins the wording."""
+        host = self.journal.records[change].change.host
+        heads = [re.split(r"\{\w+\}", head.replace("{host}", host)) for head in WORDINGS[moment].heads]
+        pattern = "|".join(".+".join(map(re.escape, parts)) for parts in heads)
+        return await self.card_where(change, lambda card: re.match(pattern, card.text))
+
+    async def approved_card(self, change: str) -> StoredMessage:
+        """Wait until the change is approved, and its card names the approvers and no longer offers to approve."""
+        await self.slack.until(lambda: self.journal.records[change].state is ChangeState.APPROVED)
+        voters = [vote.person for vote in self.journal.records[change].votes]
+        return await self.card_where(
+            change, lambda card: "change.approve" not in actions(card) and all(name in read(card) for name in voters)
+        )
 
 
 def quick_queue(speed: float) -> CallQueue:
@@ -265,7 +287,7 @@ async def test_a_message_that_nobody_confirms_for_a_day_claims_no_harm_any_more(
     bot.clock.tick(86_500)
     told = "node-3: not looked at for a day."
     await bot.slack.until(lambda: bot.slack.message("#netops", parent.ts).text.startswith(told))
-    assert "When it was read: nginx drops" in said(bot.slack.message("#netops", parent.ts))
+    assert f"{phrases.PAST_IMPACT}: nginx drops" in said(bot.slack.message("#netops", parent.ts))
 
 
 async def test_a_question_about_a_path_is_answered_in_one_message(bot: Bot) -> None:
@@ -288,9 +310,9 @@ async def test_the_fix_of_a_path_has_its_card_in_the_thread_and_its_proof_in_the
     card = await bot.card("cpath")
     [parent] = bot.slack.messages("#netops")
     assert (card.thread_ts, actions(card)) == (parent.ts, OPEN)
-    assert "A fix waits for approval" in parent.text
+    assert phrases.FIX_AWAITS_APPROVAL in parent.text
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
-    await bot.card_says("cpath", "Approved by")
+    await bot.approved_card("cpath")
     await bot.desk.apply("cpath", Standing(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
     over = "web-1 reaches db-1:5432 again"
     await bot.slack.until(lambda: over in bot.slack.message("#netops", parent.ts).text)
@@ -320,12 +342,12 @@ async def test_a_table_of_pods_is_a_parent_message_and_a_table_in_its_thread(bot
 async def test_approval_application_and_proof_edit_the_one_card_and_end_in_a_revert_button(bot: Bot) -> None:
     _, card = await asked(bot)
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
-    approved = await bot.card_says("c10aaaa", "Approved by")
+    approved = await bot.approved_card("c10aaaa")
     assert actions(approved) == STOPPABLE
     assert bot.journal.records["c10aaaa"].state is ChangeState.APPROVED
     bob = Standing(Actor("slack", "T0LOCAL:U0BOB"))
     await bot.desk.apply("c10aaaa", bob, DONE, Effect.RESOLVED)
-    done = await bot.card_says("c10aaaa", "node-3 fixed")
+    done = await bot.card_in("c10aaaa", "resolved")
     assert actions(done) == IN_FORCE
     await bot.slack.until(lambda: "no new overflows" in read(bot.slack.thread("#netops", done.thread_ts or "")[-1]))
 
@@ -336,7 +358,7 @@ async def test_a_step_with_the_same_approval_has_a_card_only_if_people_must_deci
     first = await bot.desk.propose("slack:T0LOCAL:U0ALICE", "r1", id="c1first", later=(later,), step=1, steps=2)
     card = await bot.card("c1first")
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
-    await bot.card_says("c1first", "Approved by")
+    await bot.approved_card("c1first")
     await bot.desk.apply("c1first", Standing(Actor("slack", "T0LOCAL:U0BOB")), DONE)
     await bot.card_says("c1first", "step 1 of 2 done, the next one is under way")
     second = create_proposal(list_steps(first.change)[1], ground(bot.clock.now()), asker=first.asker, run="r1")
@@ -365,7 +387,7 @@ async def test_the_parent_message_says_that_its_cause_is_resolved(bot: Bot) -> N
     parent, card = await asked(bot)
     assert parent.text.startswith("node-3: nginx drops")
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
-    await bot.card_says("c10aaaa", "Approved by")
+    await bot.approved_card("c10aaaa")
     await bot.desk.apply("c10aaaa", Standing(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
     over = "node-3 fixed: nginx accepts every connection again."
     await bot.slack.until(lambda: bot.slack.message("#netops", parent.ts).text.startswith(over))
@@ -399,9 +421,9 @@ async def test_an_answer_that_comes_late_does_not_hide_what_the_card_says_by_the
 async def test_the_revert_button_proposes_the_inverse_as_a_card_of_its_own(bot: Bot) -> None:
     _, card = await asked(bot)
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.card_says("c10aaaa", "Approved by")
+    await bot.approved_card("c10aaaa")
     await bot.desk.apply("c10aaaa", Standing(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
-    done = await bot.card_says("c10aaaa", "node-3 fixed")
+    done = await bot.card_in("c10aaaa", "resolved")
     assert actions(done) == IN_FORCE
     assert (await bot.slack.click("carol", "#netops", card.ts, "change.revert")).ok
     inverse = await bot.card("undoc10aaaa")
@@ -414,7 +436,7 @@ async def test_the_requester_cannot_approve_and_is_told_who_may(bot: Bot) -> Non
     await bot.slack.click("alice", "#netops", card.ts, "change.approve")
     await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
     [told] = bot.slack.ephemerals("alice")
-    assert told.text == "You asked for this fix, so somebody else of net-oncall must approve it."
+    assert told.text == f"{phrases.OWN_CHANGE}, so somebody else of net-oncall must approve it."
     assert bot.journal.records["c10aaaa"].state is ChangeState.PENDING
 
 
@@ -485,14 +507,14 @@ async def test_who_may_not_approve_is_told_so_after_the_form(bot: Bot) -> None:
     await bot.slack.until(lambda: bot.slack.views("alice"))
     await bot.slack.submit_view("alice", {"deny.reason": {"deny.reason": "it is urgent"}})
     await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
-    assert "You asked for this fix" in bot.slack.ephemerals("alice")[-1].text
+    assert phrases.OWN_CHANGE in bot.slack.ephemerals("alice")[-1].text
     assert bot.journal.records["c10aaaa"].votes == ()
 
 
 async def test_a_card_that_nobody_approved_in_time_loses_its_buttons(bot: Bot) -> None:
     parent, _ = await asked(bot)
     bot.clock.tick(1801)
-    assert actions(await bot.card_says("c10aaaa", "nobody approved this fix in 30 minutes")) == ["run.again"]
+    assert actions(await bot.card_in("c10aaaa", "expired")) == ["run.again"]
     [card] = [one for one in bot.slack.thread("#netops", parent.ts) if "run.again" in actions(one)]
     assert (await bot.slack.click("bob", "#netops", card.ts, "run.again")).ok
     await bot.slack.until(lambda: len(bot.desk.asks) == 2)
@@ -509,7 +531,7 @@ async def test_commands_and_checks_open_as_a_view_and_the_card_follows_the_kill_
     assert actions(await bot.card_says("c10aaaa", "bob stopped all changes at")) == STOPPABLE
     for person in ("U0BOB", "U0ALICE"):
         await bot.desk.resume(Standing(Actor("slack", f"T0LOCAL:{person}")))
-    assert actions(await bot.card_says("c10aaaa", "please decide by")) == OPEN
+    await bot.card_where("c10aaaa", lambda card: actions(card) == OPEN)
 
 
 async def test_who_asks_for_the_same_later_hears_the_end_and_a_replaced_card_leads_to_the_newer(bot: Bot) -> None:
@@ -535,7 +557,7 @@ async def test_a_click_delivered_twice_counts_once(bot: Bot) -> None:
     _, card = await asked(bot)
     bot.slack.faults.arm("duplicate", "interactive")
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.card_says("c10aaaa", "Approved by")
+    await bot.approved_card("c10aaaa")
     assert len(bot.journal.records["c10aaaa"].votes) == 1
     assert bot.slack.ephemerals("bob") == ()
 
@@ -559,7 +581,7 @@ async def test_a_click_while_the_journal_is_down_is_not_acknowledged(bot: Bot) -
     assert not (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     bot.journal.down = ""
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
-    await bot.card_says("c10aaaa", "Approved by")
+    await bot.approved_card("c10aaaa")
 
 
 async def test_a_copied_button_on_another_message_does_not_count(bot: Bot) -> None:
@@ -639,7 +661,7 @@ async def test_a_channel_without_the_bot_is_answered_with_how_to_invite_it(bot: 
         ("help", "netdiag help"),
         ("playbooks", "Playbooks: 1"),
         ("changes", "Changes"),
-        ("sweeps", "No sweeps are configured"),
+        ("sweeps", phrases.NO_SWEEPS),
         ("audit", "Audit log"),
         ("history node-3", "History of node-3"),
         ("status", "netdiag status"),
@@ -733,7 +755,7 @@ async def test_a_click_taken_before_a_crash_is_carried_out_after_it(slack: Local
     assert journal.records["c10aaaa"].votes == ()
     second = make(slack, journal, clock)
     await second.start()
-    await second.card_says("c10aaaa", "Approved by")
+    await second.approved_card("c10aaaa")
     assert journal.records["c10aaaa"].state is ChangeState.APPROVED
     await second.end()
 

@@ -16,6 +16,7 @@ from bot.engine.change.notices import NoticeService
 from netdiag_demo.slack import LocalSlack, StoredMessage
 from netdiag_demo.slack.manifest import load_manifest
 from netdiag_demo.slack.model import UserGroup
+from tests import phrases
 from tests.adapters.slack.fake_slack import FakeDesk
 from tests.adapters.slack.test_live import CATALOG, MANIFEST, Bot, actions, asked, denied, quick_queue
 from tests.engine.change.test_notices import Files
@@ -67,7 +68,7 @@ async def test_approvers_are_asked_and_reminded_until_somebody_takes_care_and_th
         await bot.start()
         parent, card = await asked(bot)
         assert "bob or carol, please decide" in said(card), "who gets a direct message is not mentioned besides"
-        await says(bot, "bob", "alice asks you to approve a fix. node-3: ")
+        await says(bot, "bob", f"alice {phrases.APPROVAL_REQUEST}. node-3: ")
         [first] = direct(bot, "bob")
         assert actions(first) == ["change.open", "change.take"]
         link = first.blocks[-1]["elements"][0]["url"]
@@ -80,7 +81,7 @@ async def test_approvers_are_asked_and_reminded_until_somebody_takes_care_and_th
         await slack.until(lambda: "change.take" in actions(slack.message("#netops", parent.ts)))
         assert (await slack.click("bob", "#netops", parent.ts, "change.take")).ok
         await says(bot, "bob", "You take care of it. node-3: ")
-        await says(bot, "carol", "bob takes care of it. node-3: ")
+        await says(bot, "carol", f"bob {phrases.TAKEN}. node-3: ")
         await slack.until(lambda: "change.take" not in actions(slack.message("#netops", parent.ts)))
         assert all(find_violations({"text": m.text, "blocks": list(m.blocks)}) == [] for m in direct(bot, "carol"))
         await bot.end()
@@ -93,7 +94,7 @@ async def test_approvers_are_asked_and_reminded_until_somebody_takes_care_and_th
 
         await RunThread("C0NETOPS", parent.ts).keep(bot.journal, "r2")
         await bot.desk.propose("slack:T0LOCAL:U0ALICE", "r2", id="c2", requester="alice")
-        later = "alice asks you to approve a fix."  # which does not change what was said before
+        later = f"alice {phrases.APPROVAL_REQUEST}."  # which does not change what was said before
         await says(bot, "bob", "You approved the fix on node-3. Nothing to do.", later)
         await bot.end()
 
@@ -122,7 +123,7 @@ async def test_an_app_without_direct_messages_calls_whoever_is_on_call_in_the_th
         ]
         assert bot.journal.memory["slack-notices", "refused"] == {"fault": "messages_tab_disabled"}
         assert (await slack.click("carol", "#netops", called.ts, "change.take")).ok
-        await slack.until(lambda: slack.message("#netops", called.ts).text.startswith("carol takes care of it."))
+        await slack.until(lambda: slack.message("#netops", called.ts).text.startswith(f"carol {phrases.TAKEN}."))
         assert (await slack.click("bob", "#netops", card.ts, "change.approve")).ok
         ended = "bob approved the fix on node-3. Nothing to do."
         await slack.until(lambda: slack.message("#netops", called.ts).text == ended)
@@ -159,7 +160,7 @@ async def test_home_begins_with_what_waits_for_its_reader_and_can_diagnose_and_s
         assert (await slack.click_view("bob", "home.halt", view=slack.home("bob"))).ok
         await slack.until(lambda: slack.views("bob"))
         assert (await slack.submit_view("bob", {"home.halt-reason": {"home.halt-reason": "bad rollout"}})).ok
-        await slack.until(lambda: any("No change is sent" in message.text for message in direct(bot, "bob")))
+        await slack.until(lambda: any(phrases.HALT_CONFIRMED in message.text for message in direct(bot, "bob")))
         assert "bad rollout" in await bot.journal.halted()
         await bot.end()
 

@@ -7,13 +7,14 @@ import pytest
 
 from bot.adapters.slack.inbound.askers import AskerCheck
 from bot.adapters.slack.outbound.api import SlackApi
-from bot.adapters.slack.outbound.users import find_user_problem
+from bot.adapters.slack.outbound.users import MAY_BE_TRUE_OF_OTHERS, find_user_problem
 from bot.adapters.slack.preflight import check_workspace
 from bot.adapters.slack.session import BotIdentity
 from bot.core.change.approval import ChangeState
 from netdiag_demo.slack import LocalSlack, Person
 from netdiag_demo.slack.organisation import Organisation
 from netdiag_demo.slack.seed import PEOPLE
+from tests import phrases
 from tests.adapters.slack.test_halt import ask
 from tests.adapters.slack.test_live import MANIFEST, Bot, asked, denied, make, read
 from tests.fakes.clock import FakeClock
@@ -46,7 +47,7 @@ async def test_people_of_the_organisation_approve_deny_halt_and_are_answered(bot
     assert [vote.actor for vote in bot.journal.records["c10aaaa"].votes] == [f"slack:{home}:U0BOB"]
     await denied(bot, "bob", card.ts)
     await bot.slack.until(lambda: bot.journal.records["c10aaaa"].state is ChangeState.DENIED)
-    assert "No change is sent any more." in await ask(bot, "alice", "halt bad rollout")
+    assert f"{phrases.HALT_CONFIRMED}." in await ask(bot, "alice", "halt bad rollout")
     mention = (await bot.slack.post_as("carol", "#netops", "@netdiag node-1")).message
     assert mention is not None
     assert (await bot.card("c20aaaa")).thread_ts == mention.ts
@@ -56,7 +57,7 @@ async def test_whoever_is_in_another_workspace_only_decides_where_the_app_is_for
     _, card = await asked(bot)
     await bot.slack.click("carol", "#netops", card.ts, "change.approve")
     await bot.slack.until(lambda: bot.slack.ephemerals("carol"))
-    refused = "belongs to another workspace" in read(bot.slack.ephemerals("carol")[-1])
+    refused = MAY_BE_TRUE_OF_OTHERS["is_stranger"] in read(bot.slack.ephemerals("carol")[-1])
     assert refused is (bot.front._api.me.team == "T0LOCAL"), "elsewhere only the policy keeps her from it"
 
 

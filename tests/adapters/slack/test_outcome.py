@@ -14,6 +14,7 @@ from bot.blockkit import find_violations
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect, Vote
 from bot.core.report.report import Severity, Status
 from bot.core.report.verdict import build_verdict
+from tests import phrases
 from tests.adapters.slack.fake_slack import finding, host, report
 from tests.fakes.approval import change
 from tests.fakes.clock import START
@@ -65,7 +66,11 @@ LIFE: dict[str, tuple[dict[str, Any], str, str]] = {
     "taken back": ({"state": ChangeState.REVERTED, "reason": "no login for 20 s"}, HARM, "No login for 20 s."),
     "stale": ({"state": ChangeState.STALE}, HARM, "no longer as it was"),
     "lost": ({"state": ChangeState.UNKNOWN}, HARM, "not known whether the fix ran"),
-    "expired": ({"state": ChangeState.EXPIRED}, "node-3: nobody approved the fix in time", "When it was read: nginx"),
+    "expired": (
+        {"state": ChangeState.EXPIRED},
+        "node-3: nobody approved the fix in time",
+        f"{phrases.PAST_IMPACT}: nginx",
+    ),
     "cured": (
         {"effect": Effect.RESOLVED, "votes": (VOTE,)},
         "node-3 fixed: nginx accepts every connection again",
@@ -90,7 +95,7 @@ def test_who_is_asked_to_decide_is_named() -> None:
         assert f"It waits in the thread for {who}." in said(told)
         assert [button["value"] for button in told.blocks[-2]["elements"]] == ["r1", "node-3", "t1"]
         told = message(parent("a"), waiting, asked={"c-a": replace(asked["c-a"], taken_by="carol")})
-        assert "It waits in the thread, and carol takes care of it." in said(told)
+        assert f"It waits in the thread, and carol {phrases.TAKEN}." in said(told)
         assert len(told.blocks[-2]["elements"]) == 2
 
 
@@ -126,7 +131,7 @@ def test_a_cure_that_was_reverted_is_no_cure_any_more() -> None:
 
 def test_while_all_changes_are_stopped_the_fix_is_on_hold() -> None:
     told = message(parent("a"), record("a", ChangeState.PENDING), halted="bad rollout")
-    assert "The fix is on hold. All changes are stopped: bad rollout." in said(told)
+    assert f"The fix is on hold. {phrases.HALTED}: bad rollout." in said(told)
 
 
 def test_a_cause_that_a_later_reading_does_not_find_is_over_without_a_fix() -> None:
@@ -142,7 +147,7 @@ def test_a_message_that_a_newer_one_repeats_is_one_line_that_leads_there() -> No
 def test_an_alert_that_is_resolved_does_not_cry_on() -> None:
     told = message(replace(parent("a"), ended="Resolved: IngressErrors"))
     assert heading(told) == "Resolved: IngressErrors"
-    assert "When it was read: nginx drops" in said(told)
+    assert f"{phrases.PAST_IMPACT}: nginx drops" in said(told)
 
 
 def test_a_message_of_an_older_netdiag_is_told_its_end_too() -> None:

@@ -26,6 +26,7 @@ from bot.core.report.report import (
     UndecidedFinding,
 )
 from bot.core.report.request import RunProgress
+from tests import phrases
 from tests.adapters.slack.fake_slack import dead, finding, host, report, sick
 from tests.adapters.slack.rendered import report_message
 from tests.fakes.clock import START as NOW
@@ -169,7 +170,7 @@ def test_it_says_the_harm_then_the_cause_then_the_fix_and_who_decides() -> None:
     told = said(message)
     order = ["node-3: nginx drops about 40", "Critical. ", "The accept queue", "Fix: ", "raise the", "1 of net-oncall"]
     assert [told.index(part) for part in order] == sorted(told.index(part) for part in order)
-    assert message.text == "node-3: nginx drops about 40 connections a second. A fix waits for approval."
+    assert message.text == f"node-3: nginx drops about 40 connections a second. {phrases.FIX_AWAITS_APPROVAL}."
     assert "ListenOverflows" not in told
     assert "ps -L -p 7" not in told, "what can be fixed is not told twice"
 
@@ -184,7 +185,7 @@ def test_what_nobody_can_propose_is_told_in_full_with_its_commands() -> None:
     steps = tuple(ManualStep(say=f"Step {n}", run=f"command-{n} " + "x" * 300) for n in range(6))
     message = report_message(report(host(status=Status.CRITICAL, findings=(finding(by_hand=steps),))))
     assert all(f"command-{n} {'x' * 300}" in said(message) for n in range(6))
-    assert message.text.endswith("Mend it by hand.")
+    assert message.text.endswith(f"{phrases.FIX_MANUALLY}.")
     assert "no policy" in said(report_message(REPORTS["refused"])), "why there is no fix"
 
 
@@ -239,8 +240,8 @@ def test_the_thread_has_the_steps_by_hand_that_the_message_has_no_room_for_and_n
     second = finding("other", fingerprint="o", harm="clients wait", by_hand=(ManualStep(say="Wait", run="sleep 1"),))
     made = report(sick(), host("node-4", Status.CRITICAL, findings=(second,)))
     assert [message.text for message in render.build_report_thread(made).messages] == [
-        "node-3: nginx drops about 40 connections a second. Mend it by hand.",
-        "node-4: clients wait. Mend it by hand.",
+        f"node-3: nginx drops about 40 connections a second. {phrases.FIX_MANUALLY}.",
+        f"node-4: clients wait. {phrases.FIX_MANUALLY}.",
     ]
     assert "the steps are in the thread" in said(report_message(made))
     assert render.build_report_thread(report(sick())).messages == (), "a single cause has them in its message"

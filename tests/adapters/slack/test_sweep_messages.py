@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from bot.adapters.slack.command import parse_command
 from bot.adapters.slack.outbound.sweep_messages import SlackSweepMessages
 from bot.adapters.slack.receipts import RunThread
 from bot.core.change.approval import Effect
@@ -16,6 +17,7 @@ from bot.core.sweep.sweep import QuietMode
 from bot.core.timeline.events import EventKind, TimelineEvent
 from bot.core.timeline.timeline import Timeline
 from bot.engine.ports.chat import Picture
+from tests import phrases
 from tests.adapters.slack.fake_slack import (
     DONE,
     SWEEP,
@@ -84,7 +86,7 @@ async def test_picture_and_card_stand_in_its_thread_and_the_card_can_be_approved
     (file,) = [bot.slack.desk.world.files[name] for name in thread[0].files]
     assert (file.content, file.alt, file.mimetype) == (PICTURE.png, PICTURE.alt, "image/png")
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.card_says("c0sweep00", "Approved by")
+    await bot.approved_card("c0sweep00")
 
 
 async def test_cards_wait_until_the_findings_stand(bot: Bot) -> None:
@@ -316,7 +318,7 @@ async def test_what_was_resolved_by_a_change_is_told_in_the_digest(bot: Bot) -> 
     assert await told(bot)
     card = await bot.card("c0sweep00")
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.card_says("c0sweep00", "Approved by")
+    await bot.approved_card("c0sweep00")
     standing = Standing(Actor("slack", f"{bot.slack.team_id}:U0BOB", "bob"))
     await bot.desk.apply("c0sweep00", standing, DONE, Effect.RESOLVED)
     bot.front._cards.wake.set()
@@ -360,12 +362,12 @@ def desks(bot: Bot) -> tuple[FakeSweeps, FakeSilences]:
         ("sweep nightly pause for 2h because of the move", "of the move"),
         ("sweep nightly resume", "Sweep nightly goes on."),
         ("sweep nigtly now", 'no sweep "nigtly"; did you mean "nightly"?'),
-        ("sweep nightly", "no action given for sweep nightly"),
+        ("sweep nightly", phrases.error_of(parse_command, "sweep nightly", ())),
         ("sweep", "every 1 h. "),
-        ("sweep nightly pause", "missing or invalid duration"),
-        ("sweep nightly pause 2h", "a pause needs a reason"),
+        ("sweep nightly pause", phrases.error_of(parse_command, "sweep nightly pause", ())),
+        ("sweep nightly pause 2h", phrases.error_of(parse_command, "sweep nightly pause 2h", ())),
         ("silence node-3 rp-filter-drops for 2h because it's the move", "it's the move"),
-        ("silence node-3", "the duration is missing"),
+        ("silence node-3", phrases.error_of(parse_command, "silence node-3", ())),
         ("silence nowhere for 1h because x", 'no host "nowhere"'),
         ("silences", "Nothing is silenced."),
         ("unsilence s1", "no silence s1 is in force"),

@@ -25,6 +25,7 @@ from bot.adapters.slack.views.change_card import APPROVE, DENY
 from bot.core.change.approval import ChangeRecord, ChangeState, Declined
 from bot.core.change.approvers import Approver
 from bot.core.change.policy import Refusal
+from tests import phrases
 from tests.fakes.approval import change
 from tests.fakes.clock import START
 
@@ -179,15 +180,15 @@ THREE = BOB, CAROL, _ = Approver("bob", "U0BOB"), Approver("carol"), Approver("d
 @pytest.mark.parametrize(
     ("asker", "people", "asked", "said"),
     [
-        ("slack:T1:U1", 1, (BOB, CAROL), "You asked for this fix, so bob or carol must approve it."),
-        ("slack:T1:U1", 2, (BOB, CAROL), "You asked for this fix, so bob and carol must approve it."),
+        ("slack:T1:U1", 1, (BOB, CAROL), f"{phrases.OWN_CHANGE}, so bob or carol must approve it."),
+        ("slack:T1:U1", 2, (BOB, CAROL), f"{phrases.OWN_CHANGE}, so bob and carol must approve it."),
         (
             "schedule:nightly",
             1,
             THREE,
             "Your sweep asked for this fix, so bob, carol or dave must approve it.",
         ),
-        ("slack:T1:U1", 1, (), "You asked for this fix, so somebody else of net-oncall must approve it."),
+        ("slack:T1:U1", 1, (), f"{phrases.OWN_CHANGE}, so somebody else of net-oncall must approve it."),
     ],
 )
 def test_whoever_asked_hears_who_may_approve_and_can_remind_them(

@@ -32,7 +32,7 @@ async def test_a_typed_wish_is_a_card_in_the_channel_and_claims_no_more_than_it_
     await bot.slack.until(lambda: bot.slack.ephemerals("carol"))
     assert f"p{card.ts.replace('.', '')}" in read(bot.slack.ephemerals("carol")[-1]), "one wish has one card"
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
-    await bot.card_says("cw1", "Approved by")
+    await bot.approved_card("cw1")
     await bot.desk.apply("cw1", Standing(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.NOT_MEASURED)
     assert "Whether it helps was not measured" in said(await bot.card_says("cw1", "done, as asked"))
 

@@ -13,9 +13,11 @@ import asyncssh
 import pytest
 
 from bot.adapters.ssh import login, login_failure, remote
+from bot.adapters.ssh.dialogue import NO_SUDO
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.engine.diagnosis.check_access import HostAccess, check_access
 from bot.engine.ports.hosts import ProgramOutput
+from tests import phrases
 from tests.adapters.ssh.conftest import Shells
 from tests.adapters.ssh.servers import ME, Sshd, closed_port, fingerprint, keygen, sshd
 
@@ -55,7 +57,7 @@ async def test_a_program_runs_as_the_user_and_tells_its_output_status_and_host_k
     assert (result.stdout, result.status) == (b"out\n", 7)
     assert result.host_key == fingerprint(server.host_key)
     assert result.root is (os.geteuid() == 0)
-    assert result.root_reason == ("" if result.root else "not root: set sudo: true for this host")
+    assert result.root_reason == ("" if result.root else NO_SUDO)
     assert not result.truncated
     assert not result.timed_out
 
@@ -328,7 +330,7 @@ async def test_nobody_listening_is_unreachable_with_a_remedy(
         host = server.host(port=port, known_hosts=str(tmp_path / "kh"))
         refused = failure(await shells(host).run(host, "true", deadline=20, max_bytes=SMALL))
     assert (refused.cause, "refuses the connection" in refused.reason) == (FailureCause.UNREACHABLE, True)
-    assert "check that sshd is running" in refused.remedy
+    assert phrases.CHECK_SSHD in refused.remedy
 
     def find_nothing(*_: object, **__: object) -> None:
         raise socket.gaierror(socket.EAI_NONAME, "Name or service not known")

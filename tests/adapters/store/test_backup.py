@@ -24,6 +24,7 @@ from bot.core.report.measure import Measure
 from bot.core.report.report import HostReport, Status
 from bot.core.trends.history import Point
 from bot.engine.ports.store import JournalDown, VisitResults
+from tests import phrases
 from tests.adapters.store.databases import fill_once
 from tests.adapters.store.old import dump, old_store
 from tests.fakes.clock import START, FakeClock
@@ -140,7 +141,7 @@ async def test_a_backup_is_never_written_over_and_leaves_nothing_when_it_fails(t
         create_backup(tmp_path / "state", tmp_path / "there", key=False, made=MADE)
     with pytest.raises(ConfigError, match="No such file or directory"):
         create_backup(tmp_path / "state", tmp_path / "no" / "where", key=False, made=MADE)
-    with pytest.raises(ConfigError, match="there is no store in this directory"):
+    with pytest.raises(ConfigError, match=phrases.STORE_MISSING):
         create_backup(tmp_path / "nothing", tmp_path / "b", key=False, made=MADE)
     (tmp_path / "state" / "audit.pub").rename(tmp_path / "pub")
     with pytest.raises(ConfigError, match=r"audit\.pub: the backup cannot be made \(No such file"):
@@ -264,7 +265,7 @@ async def test_a_store_in_use_is_never_replaced(tmp_path: Path) -> None:
     create_backup(tmp_path / "state", tmp_path / "b.tar", key=False, made=MADE)
     store = await Store.open(tmp_path / "state", FakeClock())
     for force in (False, True):
-        with pytest.raises(ConfigError, match="the store is in use; stop netdiag"):
+        with pytest.raises(ConfigError, match=phrases.STORE_IN_USE):
             put_back(tmp_path / "b.tar", tmp_path / "state", force=force)
     await store.append([EVENT])
     assert (await store.verify()).checked == 7

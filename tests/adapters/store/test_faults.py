@@ -18,6 +18,7 @@ from bot.core.change import approval
 from bot.core.change.approval import Transitioned
 from bot.core.errors import ConfigError
 from bot.engine.ports.store import JournalDown
+from tests import phrases
 from tests.adapters.store.databases import fill_once
 from tests.adapters.store.disk import remount, run_on_disk
 from tests.adapters.store.test_processes import together
@@ -144,7 +145,7 @@ TAMPERING = {
     ),
     "a dropped entry": ("DELETE FROM audit WHERE seq = 3", "entry 3 is missing", 3),
     "a cut end": ("DELETE FROM audit WHERE seq > 3", "its end was cut off", 4),
-    "a forged head": ("UPDATE heads SET signature = hash || hash WHERE seq = 4", "not signed by this key", 4),
+    "a forged head": ("UPDATE heads SET signature = hash || hash WHERE seq = 4", phrases.WRONG_SIGNATURE, 4),
     "an emptied log": ("DELETE FROM audit", "its end was cut off", 1),
 }
 
@@ -267,7 +268,7 @@ def test_a_read_only_disk_lets_no_change_run_and_reads_go_on(tmp_path: Path, lef
         store = await Store.open(disk / "state", FakeClock())
         assert await store.get("c0ffee01") is not None
         assert (await store.verify()).verdict is LogState.OK
-        with pytest.raises(JournalDown, match="the store cannot be written"):
+        with pytest.raises(JournalDown, match=phrases.STORE_READ_ONLY):
             await store.transact("c0ffee01", approve)
         await store.close()
 

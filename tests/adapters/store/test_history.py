@@ -29,6 +29,7 @@ from bot.core.trends.history import Baseline, KernelSetting, Point
 from bot.core.trends.retention import Retention
 from bot.engine.ports.store import FleetHistory, Journal, JournalDown, Place, VisitResults
 from bot.engine.ports.value_kinds import EXPIRING_KINDS, PERMANENT_KINDS
+from tests import phrases
 from tests.adapters.store.databases import empty
 from tests.fakes.approval import ALICE, POLICY, slack
 from tests.fakes.clock import START, FakeClock
@@ -653,7 +654,7 @@ async def test_a_store_that_is_down_says_so_and_stores_no_half(tmp_path: Path) -
         database.execute("CREATE TRIGGER full BEFORE INSERT ON faults BEGIN SELECT RAISE(ABORT, 'disk is full'); END")
     database.close()
     left = visited(seen(measures=(measure(1),)), faults=[fault()], sweep="fleet")
-    with pytest.raises(JournalDown, match=r"the store cannot be written .*disk is full"):
+    with pytest.raises(JournalDown, match=rf"{phrases.STORE_READ_ONLY} .*disk is full"):
         await store.history.judged(replace(mine, digest=digest()), left)
     assert await store.history.fires() == [mine]
     assert await store.history.keys("node-1") == []

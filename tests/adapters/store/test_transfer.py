@@ -28,6 +28,7 @@ from bot.core.errors import ConfigError, NoStore
 from bot.core.report.measure import Measure
 from bot.core.report.report import HostReport, Status
 from bot.engine.ports.store import VisitResults
+from tests import phrases
 from tests.adapters.store.old import dump
 from tests.adapters.store.test_backup import MADE, copy_filled, fill
 from tests.fakes.clock import START, FakeClock
@@ -131,7 +132,7 @@ async def test_a_move_that_fails_leaves_nothing_behind(
         database.execute("DROP TRIGGER full")
     assert dump(state / "netdiag.db") == before
     store = await Store.open(state, FakeClock())
-    with pytest.raises(ConfigError, match="the store is in use; stop netdiag"):
+    with pytest.raises(ConfigError, match=phrases.STORE_IN_USE):
         await move_store(state, None, empty, print)
     await store.close()
     with pytest.raises(NoStore, match="no store in this database"):

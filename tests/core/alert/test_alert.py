@@ -23,6 +23,7 @@ from bot.core.alert.text import alert_message_hash, diagnosis_outcome, format_al
 from bot.core.cel.regex import Pattern
 from bot.core.hosts.host import FailureCause, Host, HostFailure, Inventory
 from bot.core.report.report import Finding, HostReport, Report, Severity, Status
+from tests import phrases
 from tests.fakes.alerts import ALERTS, alert, body, delivery, raw
 
 NOW = datetime(2030, 5, 13, 9, 0, tzinfo=UTC)
@@ -422,5 +423,5 @@ def test_the_outcome_never_calls_a_host_well_that_was_not_seen() -> None:
         "d: critical: queue full",
         "b: unknown: no route",
         "c: unknown: nothing found, but some checks had no evidence",
-        "a: ok: nothing found by these checks",
+        f"a: ok: {phrases.NOTHING_FOUND}",
     )

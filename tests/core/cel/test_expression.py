@@ -12,6 +12,7 @@ from bot.core.cel.expression import Condition, Expression, VariableTypes, Variab
 from bot.core.cel.types import FactsSchema
 from bot.core.playbook.template import Template, format_value
 from bot.core.visit.probe import Facts, Unknown
+from tests import phrases
 
 
 class Kind(StrEnum):
@@ -109,7 +110,7 @@ def test_an_expression_has_its_plain_value(source: str, value: object) -> None:
 UNKNOWN = {
     "tree.children.size() > 0": "tree: ss is not installed",
     "tree.children.size() > 0 || false": "tree: ss is not installed",
-    'delta("2", "A") > 0': "no counters of network namespace 2",
+    'delta("2", "A") > 0': f"{phrases.NO_COUNTERS} 2",
     'delta("1", "B") > 0': "the counters were reset",
     'delta("1", "C") > 0': "this kernel has no counter C",
     'sysctl("1", "net.ipv4.tcp_mem") == ""': "net.ipv4.tcp_mem was not read",

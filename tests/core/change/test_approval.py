@@ -30,6 +30,7 @@ from bot.core.hosts.window import TimeWindow
 from bot.core.people import Standing
 from bot.core.report.report import Risk
 from bot.core.timestamps import format_timestamp, parse_timestamp
+from tests import phrases
 from tests.adapters.slack.fake_slack import finding
 from tests.fakes.approval import ALICE, BOB, CAROL, DAVE, HOST, POLICY, change, ground, proposed, slack, terminal
 from tests.fakes.clock import START
@@ -375,13 +376,11 @@ def test_a_vote_after_the_time_is_over_expires_the_change() -> None:
 def test_a_stored_change_that_is_not_the_approved_one_is_refused() -> None:
     record = proposed()
     other = record.model_copy(update={"change": change(nonce="other")})
-    assert "not the one that was approved" in declined(approval.approve_change(other, slack(ALICE), ground()))
+    assert phrases.HASH_MISMATCH in declined(approval.approve_change(other, slack(ALICE), ground()))
     swapped = approved().model_copy(update={"change": change(nonce="other")})
-    assert "not the one that was approved" in declined(approval.claim_change(swapped, FRESH, ground(), owner="one"))
+    assert phrases.HASH_MISMATCH in declined(approval.claim_change(swapped, FRESH, ground(), owner="one"))
     late = claimed().model_copy(update={"change": change(nonce="other")})
-    assert "not the one that was approved" in declined(
-        approval.record_intent(late, ground(), fence=1, deadline=DEADLINE)
-    )
+    assert phrases.HASH_MISMATCH in declined(approval.record_intent(late, ground(), fence=1, deadline=DEADLINE))
 
 
 # --- denying, revoking, expiring -----------------------------------------------------------------------------------
@@ -683,7 +682,7 @@ OTHER_HOSTS = replace(POLICY, rules=(PolicyRule("role=ingress", frozenset(Risk),
     ("decision", "told"),
     [
         (lambda: by_hand(slack(DAVE)), "dave is not in net-oncall"),
-        (lambda: by_hand(slack("T0TEAM:U0EVE")), "is not in the access policy"),
+        (lambda: by_hand(slack("T0TEAM:U0EVE")), phrases.unknown_voter(slack("T0TEAM:U0EVE"))),
         (lambda: by_hand(slack(ALICE, fault="deactivated")), "deactivated"),
         (lambda: by_hand(at=ground(now=OVER, policy=NEVER)), "never allows"),
         (lambda: by_hand(slack(DAVE), listed=False), "dave is not in net-oncall"),

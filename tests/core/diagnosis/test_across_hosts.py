@@ -15,6 +15,7 @@ from bot.core.report.verdict import build_verdict
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import VisitResult
 from bot.engine.diagnosis.observe import diagnose_host
+from tests import phrases
 from tests.fakes.doctor import Queue, playbook, queues, snapshot
 
 TWICE = """
@@ -116,7 +117,7 @@ def test_a_host_that_has_nothing_to_compare_needs_no_other() -> None:
 def test_what_was_read_at_another_time_may_have_moved_meanwhile() -> None:
     later = replace(holding(80, host="b"), taken=NOW + timedelta(minutes=5))
     a, _ = run(("a", holding(80)), ("b", later))
-    assert [one.reason for one in a.undecided] == ["b was not read at the same time"]
+    assert [one.reason for one in a.undecided] == [f"b {phrases.NOT_SIMULTANEOUS}"]
 
 
 @pytest.mark.parametrize(

@@ -12,6 +12,7 @@ from bot.core.errors import RequestError
 from bot.core.report.report import Finding, HostReport, Severity, Status
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot
+from tests import phrases
 from tests.fakes.doctor import HEAD, Queue, Sysctls, TcpExt, Units, counted, playbook, queues, snapshot
 
 OVERFLOW = """
@@ -208,7 +209,7 @@ def test_the_evidence_is_of_the_newest_sample_that_agreed() -> None:
 def test_an_unknown_row_that_could_tip_the_count_is_undecided() -> None:
     lost = FULL.model_copy(update={"netns": "9"})
     found = report(overflowing(queues=queues([lost], [lost], [IDLE])))
-    assert [u.reason for u in found.undecided] == ["tcp_ext has no counters of network namespace 9"]
+    assert [u.reason for u in found.undecided] == [f"tcp_ext has {phrases.NO_COUNTERS} 9"]
     found = report(overflowing(queues=queues([lost], [IDLE], [IDLE])))
     assert not found.undecided
 

@@ -9,6 +9,7 @@ import pytest
 from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.errors import ConfigError
 from bot.core.playbook.expects import share_expected_keys
+from tests import phrases
 from tests.fakes.doctor import HEAD, Queue, playbook, queues, snapshot
 
 EXPECTS = """expects:
@@ -75,11 +76,19 @@ def test_an_item_or_value_of_the_same_name_hides_the_host(finding: str, told: st
         ('has(expect.ipvs) && expect.ipvs["a"][0] == "b"', {"ipvs": {"a": ["b"]}}, "found"),
         ("expect.workers > 4", {"workers": 0}, "h.yaml:7: expect.workers: 0 must be at least 1"),
         ("expect.workers > 4", {"workers": [8]}, "h.yaml:7: expect.workers: must be of type integer, not [8]"),
-        ("has(expect.files)", {"files": {"a": "x"}}, 'h.yaml:7: expect.files.a: "x" is not of type integer'),
+        ("has(expect.files)", {"files": {"a": "x"}}, f'h.yaml:7: expect.files.a: "x" {phrases.WRONG_TYPE} integer'),
         ("has(expect.services)", {"services": 1}, "h.yaml:7: expect.services: must be a list, such as [a, b], not 1"),
         # a misspelt key must not read as "nothing is expected"
-        ("has(expect.workers)", {"wrkers": 8}, 'h.yaml:7: no playbook reads expect.wrkers; did you mean "workers"?'),
-        ("expect.grace == 5.0", {"grase": "9s"}, 'h.yaml:7: no playbook reads expect.grase; did you mean "grace"?'),
+        (
+            "has(expect.workers)",
+            {"wrkers": 8},
+            f'h.yaml:7: {phrases.UNUSED_EXPECTATION} expect.wrkers; did you mean "workers"?',
+        ),
+        (
+            "expect.grace == 5.0",
+            {"grase": "9s"},
+            f'h.yaml:7: {phrases.UNUSED_EXPECTATION} expect.grase; did you mean "grace"?',
+        ),
     ],
 )  # fmt: skip
 def test_what_the_inventory_expects_has_the_types_that_the_playbook_declares(
@@ -123,8 +132,8 @@ def test_a_playbook_that_uses_them_wrongly_is_refused(written: str, error: str) 
         ("ipvs: {type: map}", "ipvs is netdiag's own"),
         ("in: {type: string}", '"in" cannot be a key'),
         ("a: {type: list, default: x}", "a: must be a list"),
-        ("a: {type: list, of: integer, default: [1, b]}", '"b" is not of type integer'),
-        ("a: {type: string, min: 3}", "only numbers and durations can have min"),
+        ("a: {type: list, of: integer, default: [1, b]}", f'"b" {phrases.WRONG_TYPE} integer'),
+        ("a: {type: string, min: 3}", phrases.RANGE_NOT_ALLOWED),
         ("a: {type: map, of: integer, choices: [b]}", "only text can have choices"),
     ],
 )

@@ -14,6 +14,7 @@ from bot.core.report.report import HostReport
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.diagnosis.observe import diagnose_host
+from tests import phrases
 from tests.fakes.doctor import Queue, TcpExt, counted, playbook, queues, snapshot
 
 SHARED = """
@@ -54,7 +55,7 @@ def test_a_host_that_could_not_be_read_again_with_the_other_leaves_it_undecided(
     visit = holding(80)
     here, other = keep("a", visit), keep("b", replace(visit, taken=LATER))
     report = judge([here, other.read_again(keep("b", DEAD))], visit)
-    assert [one.reason for one in report.undecided] == ["b was not read at the same time"]
+    assert [one.reason for one in report.undecided] == [f"b {phrases.NOT_SIMULTANEOUS}"]
     again = judge([here, other.read_again(keep("b", visit))], visit)
     assert [finding.summary for finding in again.findings] == ["80 is on b too"]
 

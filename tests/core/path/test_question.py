@@ -4,6 +4,7 @@ import pytest
 
 from bot.core.errors import RequestError
 from bot.core.path.question import PathQuestion, Protocol, parse_question
+from tests import phrases
 
 TYPED = {
     ("web-1", "db-1:5432"): PathQuestion("web-1", "db-1", 5432),
@@ -29,12 +30,12 @@ WRONG = {
     ("a", "db-1:"): "is no port",
     ("a", "db-1:70000"): "from 1 to 65535",
     ("a", "db-1:http"): '"http" is no port',
-    ("a", "db 1"): "neither a host nor an address",
+    ("a", "db 1"): phrases.INVALID_ENDPOINT,
     ("a", "db-1 capture"): "a capture needs a port",
-    ("a", "-x:1"): "neither a host nor an address",
-    ("a", "$(reboot):80"): "neither a host nor an address",
+    ("a", "-x:1"): phrases.INVALID_ENDPOINT,
+    ("a", "$(reboot):80"): phrases.INVALID_ENDPOINT,
     ("a", "[fd00::5:443"): "as [fd00::5]:443",
-    ("a", ""): "neither a host nor an address",
+    ("a", ""): phrases.INVALID_ENDPOINT,
 }
 
 

@@ -3,6 +3,8 @@ name.
 """
 # ruff: noqa: E501 - a case is one row of the table
 
+import re
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -11,6 +13,7 @@ from bot.adapters.files.playbooks.load import read_playbook
 from bot.core.errors import ConfigError, RequestError
 from bot.core.playbook.params import bind_parameters, check_parameters
 from bot.core.playbook.playbook import Playbook, required_by_playbooks
+from tests import phrases
 from tests.fakes.doctor import ACTIONS, HEAD, PROBES, playbook
 
 GOOD = """
@@ -121,8 +124,8 @@ WRONG = {
         "offer.0.expected: only a next step can be expected",
     ),
     "next step": (GOOD + "  offer: [{action: service.restart, with: {unit: x}, then: {action: reboot}}]\n", HEAD, 'offer.0.then.action: no action "reboot"'),
-    "parameter's default": (GOOD, "params: {port: {type: integer, default: ssh}}\n" + HEAD, 'test.yaml:1: params.port.default: port: "ssh" is not of type integer'),
-    "parameter's range": (GOOD, "params: {port: {type: string, min: 1}}\n" + HEAD, "only numbers and durations can have min and max"),
+    "parameter's default": (GOOD, "params: {port: {type: integer, default: ssh}}\n" + HEAD, f'test.yaml:1: params.port.default: port: "ssh" {phrases.WRONG_TYPE} integer'),
+    "parameter's range": (GOOD, "params: {port: {type: string, min: 1}}\n" + HEAD, f"{phrases.RANGE_NOT_ALLOWED} and max"),
     "unknown parameter": (GOOD.replace("q.recv_q > q.send_q", "params.prot == null"), "params: {port: {type: integer, optional: true}}\n" + HEAD, 'Params has no field "prot"; did you mean "port"?'),
     "too many lets": (GOOD + "  let: {" + ", ".join(f"v{n}: 1 + 1" for n in range(13)).replace("1 + 1", "'1'") + "}\n", HEAD, "has 13 names; at most 12"),
     "let taken": (GOOD + "  let: {q: \"1 + 1\"}\n", HEAD, '"q" is already in use'),
@@ -178,16 +181,16 @@ def test_parameters_are_typed_and_default() -> None:
 @pytest.mark.parametrize(
     ("given", "words"),
     [
-        ({"port": "http"}, 'port: "http" is not of type integer'),
+        ({"port": "http"}, f'port: "http" {phrases.WRONG_TYPE} integer'),
         ({"port": "0"}, "port: 0 must be from 1 to 65535"),
-        ({"wait": "soon"}, 'wait: "soon" is not a duration; write 90s, 30m, 1h30m or 2d'),
+        ({"wait": "soon"}, f"wait: {phrases.invalid_duration('soon')}"),
         ({"deep": "maybe"}, "neither true nor false"),
         ({"way": "up"}, 'way: "up" is not one of in, out'),
         ({"prot": "80"}, 'no parameter "prot" in test; did you mean "port"?'),
     ],
 )
 def test_a_wrong_parameter_is_told_to_the_asker(given: dict[str, str], words: str) -> None:
-    with pytest.raises(RequestError, match=words.replace("?", r"\?")):
+    with pytest.raises(RequestError, match=re.escape(words)):
         check_parameters([with_params()], given)
 
 

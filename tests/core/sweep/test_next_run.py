@@ -20,6 +20,7 @@ from bot.core.sweep.next_run import (
 from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.schedule import due_times_between
 from bot.core.sweep.sweep import CronSchedule, IntervalSchedule, Overlap, Pause, Sweep
+from tests import phrases
 
 NOON = datetime(2030, 5, 13, 12, 0, tzinfo=UTC)
 MINUTE = timedelta(minutes=1)
@@ -51,7 +52,7 @@ CASES: list[tuple[str, Sweep, float, float, dict, dict[str, str], float]] = [
     ("paused", SWEEP, 0, 15, {"pause": PAUSE}, {"12:15": "skipped: paused by alice: the switch is exchanged"}, 15),
     ("a pause that is over", SWEEP, 0, 15, {"pause": replace(PAUSE, until=at(15))}, {"12:15": "run"}, 15),
     ("disabled", replace(SWEEP, enabled=False), 0, 65, {}, {}, 65),
-    ("busy", SWEEP, 0, 15, {"busy": BUSY}, {"12:15": "skipped: the run of 11:45 UTC was still in progress"}, 15),
+    ("busy", SWEEP, 0, 15, {"busy": BUSY}, {"12:15": f"skipped: the run of 11:45 UTC {phrases.RUN_OVERLAPS}"}, 15),
     ("busy, and it waits", replace(SWEEP, overlap=Overlap.WAIT), 0, 15, {"busy": BUSY}, {}, 0),
     (
         "busy for long, and the newest waits",
@@ -59,7 +60,7 @@ CASES: list[tuple[str, Sweep, float, float, dict, dict[str, str], float]] = [
         0,
         31,
         {"busy": BUSY},
-        {"12:15": "skipped: the run of 11:45 UTC was still in progress"},
+        {"12:15": f"skipped: the run of 11:45 UTC {phrases.RUN_OVERLAPS}"},
         15,
     ),
     (
@@ -104,13 +105,13 @@ GONE = SweepRun("fleet", NOON, RunPhase.RUNNING, attempt=2, beat=at(-5))
     ("sweep", "fire", "minutes", "said"),
     [
         (SWEEP, GONE, 5, ""),
-        (None, GONE, 5, "removed from sweeps.yaml"),
+        (None, GONE, 5, phrases.SWEEP_REMOVED),
         (replace(SWEEP, enabled=False), GONE, 5, "disabled"),
         (SWEEP, replace(GONE, attempt=MAX_ATTEMPTS), 5, ""),
         (SWEEP, replace(GONE, attempt=MAX_ATTEMPTS + 1), 5, "started 3 times"),
         (SWEEP, GONE, 600, "too old"),
         (SWEEP, replace(GONE, phase=RunPhase.JUDGED, attempt=9), 6000, ""),
-        (None, replace(GONE, phase=RunPhase.JUDGED), 5, "removed from sweeps.yaml"),
+        (None, replace(GONE, phase=RunPhase.JUDGED), 5, phrases.SWEEP_REMOVED),
     ],
 )
 def test_a_run_whose_process_died_is_taken_up_while_that_makes_sense(

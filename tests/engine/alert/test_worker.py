@@ -26,6 +26,7 @@ from bot.engine.alert.worker import AlertWorker
 from bot.engine.desk import DeskService
 from bot.engine.ports.chat import MessageLocation
 from bot.engine.ports.store import JournalDown
+from tests import phrases
 from tests.fakes.alerts import alert, delivery
 from tests.fakes.chat import Chat
 from tests.fakes.clock import START, FakeClock
@@ -100,7 +101,7 @@ async def test_an_alert_is_told_diagnosed_and_answered_in_its_thread(world: Worl
     await bot.settle()
     ((key, (title, lines)),) = world.messages.items()
     assert title == "▲ 2 alerts firing: Down"
-    assert lines[-2:] == ("node-3: ok: nothing found by these checks", "node-4: ok: nothing found by these checks")
+    assert lines[-2:] == (f"node-3: ok: {phrases.NOTHING_FOUND}", f"node-4: ok: {phrases.NOTHING_FOUND}")
     (ask,) = world.doctor.asked
     assert (ask.target, ask.playbooks) == ("node-3,node-4", ("conntrack",))
     assert (ask.actor.key, ask.actor.owner) == ("alert:net", "alice")
@@ -180,7 +181,7 @@ async def test_a_chat_that_is_away_keeps_no_host_from_being_read_and_is_told_lat
     world.chat.down = False
     await bot.settle()
     ((_, lines),) = world.messages.values()
-    assert lines[-1] == "node-3: ok: nothing found by these checks"
+    assert lines[-1] == f"node-3: ok: {phrases.NOTHING_FOUND}"
     assert world.chat.threads
     assert (len(world.doctor.asked), bot.intake.open) == (1, 0)
 
@@ -403,8 +404,8 @@ async def _killed(world: World, at: int) -> str:
     ((title, lines),) = world.messages.values()
     assert title == "▲ 1 alert firing, 1 resolved: Down", died
     assert len(world.chat.posts) == 1, died
-    assert "node-3: ok: nothing found by these checks" in lines, died
-    assert "node-4: ok: nothing found by these checks" in lines, died
+    assert f"node-3: ok: {phrases.NOTHING_FOUND}" in lines, died
+    assert f"node-4: ok: {phrases.NOTHING_FOUND}" in lines, died
     ((runs),) = world.chat.threads.values()
     assert len(runs) == 2, died
     # Only a diagnosis that ended but was not stored yet may be repeated: nobody has seen it.

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from bot.core.change.approval import ChangeRecord, ChangeState, Declined, Effect
-from bot.core.change.policy import Policy
+from bot.core.change.policy import Policy, Refusal
 from bot.core.change.wish import ChangeWish, NotProposed, WrongParameter
 from bot.core.errors import RequestError
 from bot.core.hosts.host import Inventory
@@ -41,7 +41,7 @@ async def test_what_a_finding_offers_too_is_proved_by_its_evidence(world: World)
     bot = world.bot()
     own = await bot.approve(change.id, slack(ALICE))
     assert isinstance(own, Declined)
-    assert "somebody else must approve" in own.reason
+    assert own.kind is Refusal.OWN_CHANGE
     await bot.approve(change.id, slack(BOB))
     done = await bot.finish(change.id)
     assert (done.state, done.effect, world.host.now_is) == (ChangeState.DONE, Effect.RESOLVED, "new")

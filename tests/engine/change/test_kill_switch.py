@@ -11,6 +11,7 @@ from bot.engine.change.apply import Postponed
 from bot.engine.change.kill_switch import read_ended_switch
 from bot.engine.desk import DeskService
 from bot.engine.diagnosis.observe import Observer
+from tests import phrases
 from tests.fakes.approval import ALICE, BOB, DAVE, slack
 from tests.fakes.remedy import INVENTORY, World
 
@@ -84,4 +85,4 @@ async def test_without_a_policy_nobody_may_halt(world: World) -> None:
     world.policy.now = Policy()
     refused = await desk(world).halt(slack(ALICE), "x")
     assert not refused.moved
-    assert "not in the access policy" in refused.say
+    assert phrases.unknown_voter(slack(ALICE)) in refused.say

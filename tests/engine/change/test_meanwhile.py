@@ -247,7 +247,8 @@ async def test_a_killed_approver_does_not_block_the_host(tmp_path: Path) -> None
     await world.vote(second, "T0TEAM:U0ALICE", bot)
     held = await bot.drive_one(second)
     assert isinstance(held, Postponed)
-    assert f"change {first} is being applied to node-3" in held.why
+    assert first in held.why, "it names the change that holds the host"
+    assert "node-3" in held.why
     await asyncio.to_thread(until, lambda: world.host.state(record.change) == "reverted", "the automatic revert")
     world.clock.ahead = 130.0
     assert await bot.settle_abandoned() == ""

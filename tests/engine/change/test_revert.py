@@ -14,6 +14,7 @@ from bot.core.hosts.host import Inventory
 from bot.core.people import Actor, Standing
 from bot.core.report.report import Risk
 from bot.engine.change.revert import inverse_change
+from tests import phrases
 from tests.fakes.approval import change, plan
 from tests.fakes.remedy import ToValue, World
 
@@ -92,7 +93,7 @@ async def test_a_revert_can_be_reverted_and_the_first_change_stays_reverted(worl
 async def test_a_host_that_left_the_inventory_is_not_reverted(world: World) -> None:
     first = await world.approved()
     await world.bot().drive_one(first)
-    with pytest.raises(RequestError, match="no longer in the inventory"):
+    with pytest.raises(RequestError, match=phrases.HOST_REMOVED):
         await world.bot(inventory=Inventory(hosts={})).revert(first, DAVE)
 
 

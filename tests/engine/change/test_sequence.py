@@ -28,6 +28,7 @@ from bot.engine.change.sequence import continue_sequences
 from bot.engine.change.service import ChangeService
 from bot.engine.change.worker import settle_leftovers
 from bot.engine.ports.store import JournalDown
+from tests import phrases
 from tests.fakes.approval import ALICE, BOB, CAROL, POLICY, change, proposed, slack
 from tests.fakes.host import WRITE
 from tests.fakes.remedy import Count, Dying, Killed, World, read_values
@@ -219,7 +220,7 @@ async def test_nothing_follows_a_change_that_is_not_the_approved_one(tmp_path: P
     forged = step.model_copy(update={"plan": step.plan.model_copy(update={"impact": "another"})})
     kept = record.model_copy(update={"change": record.change.model_copy(update={"later": (forged,)})})
     world.journal.records[change] = kept
-    assert "not the one that was approved" in (await bot.finish(change)).effect_note
+    assert phrases.HASH_MISMATCH in (await bot.finish(change)).effect_note
     assert world.parts[::2] == ["new", "old"]
 
 

@@ -20,6 +20,7 @@ from bot.core.timestamps import parse_timestamp
 from bot.engine.change.apply import Postponed
 from bot.engine.change.offers import propose_offers
 from bot.engine.change.worker import is_other_worker_alive, write_heartbeat
+from tests import phrases
 from tests.fakes.approval import BOB
 from tests.fakes.remedy import ASKER, CONNECTION, NODE, World
 
@@ -264,7 +265,7 @@ async def test_the_kill_switch_holds_what_is_approved(world: World) -> None:
 
 async def test_a_host_that_left_the_inventory_gets_nothing(world: World) -> None:
     change = await world.approved()
-    with pytest.raises(RequestError, match="no longer in the inventory"):
+    with pytest.raises(RequestError, match=phrases.HOST_REMOVED):
         await world.bot(inventory=Inventory(hosts={})).drive_one(change)
     assert world.shell.sent == []
 
@@ -285,7 +286,9 @@ async def test_one_host_has_one_change_at_a_time(world: World) -> None:
     done = await asyncio.gather(bot.drive_one(first), bot.drive_one(second))
     held = [one for one in done if isinstance(one, Postponed)]
     assert len(held) == 1
-    assert "is being applied to node-3" in held[0].why
+    [other] = {first, second} - {held[0].record.change.id}
+    assert other in held[0].why, "it names the change that holds the host"
+    assert "node-3" in held[0].why
     again = await bot.drive_one(held[0].record.change.id)
     assert not isinstance(again, Postponed)
     assert again.state is ChangeState.STALE, "the value is not what it was when the second was proposed"

@@ -7,6 +7,7 @@ import pytest
 from bot.core.change.approval import ChangeState, Declined, Transitioned
 from bot.core.hosts.host import Inventory
 from bot.core.people import Actor, Standing
+from tests import phrases
 from tests.fakes.host import until
 from tests.fakes.remedy import World
 
@@ -50,7 +51,7 @@ async def test_a_person_settles_a_change_of_a_host_that_left_the_inventory(world
     decision = await bot.settle(change, ALICE, ChangeState.DONE, "it was replaced")
     assert (decision.record.state, "inquire" in world.shell.sent) == (ChangeState.DONE, False)
     done = await bot.finish(change)
-    assert "no longer in the inventory" in done.effect_note
+    assert phrases.HOST_REMOVED in done.effect_note
 
 
 async def test_the_answer_of_another_host_does_not_count(world: World) -> None:

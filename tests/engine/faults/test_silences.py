@@ -1,5 +1,6 @@
 """Tests the silence commands: permissions, log entries, and which silences are in force."""
 
+import re
 from collections.abc import Callable
 from datetime import timedelta
 
@@ -9,6 +10,7 @@ from bot.core.errors import RequestError
 from bot.core.faults.silence import SilenceRequest
 from bot.engine.faults.silences import SilenceService
 from bot.engine.ports.store import JournalDown
+from tests import phrases
 from tests.fakes.approval import ALICE, BOB, slack
 from tests.fakes.fleet import Fleet
 
@@ -48,10 +50,10 @@ async def test_a_silence_is_logged_in_force_and_ended_by_anybody_of_the_policy(
 @pytest.mark.parametrize(
     ("ask", "fault"),
     [
-        (lambda desk: desk.add(WANTED, slack("T0TEAM:U0MALLORY")), "not in the access policy"),
+        (lambda desk: desk.add(WANTED, slack("T0TEAM:U0MALLORY")), phrases.may_not_silence("alice")),
         (
             lambda desk: desk.add(SilenceRequest("node-9", "*", 600, "x"), slack(ALICE)),
-            'no host or group "node-9"; did you',
+            phrases.unknown_target("node-9", "node-3"),
         ),
         (
             lambda desk: desk.add(SilenceRequest("all", "queue-ful", 600, "x"), slack(ALICE)),
@@ -63,7 +65,7 @@ async def test_a_silence_is_logged_in_force_and_ended_by_anybody_of_the_policy(
 async def test_what_is_refused_says_why_and_is_logged(
     fleet: Fleet, desk: SilenceService, ask: Callable[..., object], fault: str
 ) -> None:
-    with pytest.raises(RequestError, match=fault):
+    with pytest.raises(RequestError, match=re.escape(fault)):
         await ask(desk)  # type: ignore[misc]
     assert [kind for kind, _ in logged(fleet)] == ["SilenceRefused"]
     assert list(await desk.list()) == []

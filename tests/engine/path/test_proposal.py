@@ -30,6 +30,7 @@ from bot.engine.change.worker import settle_leftovers
 from bot.engine.desk import DeskService
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.path.service import PathService
+from tests import phrases
 from tests.engine.path.network import ADDRESSES, NamespaceShell, Network, network
 from tests.engine.path.test_service import serve_datagrams
 from tests.fakes.approval import ALICE, BOB, DAVE, slack
@@ -151,7 +152,7 @@ async def test_without_an_approver_people_do_it_by_hand(bots: Bots) -> None:
 
 async def test_only_people_of_the_policy_have_headers_captured_and_the_log_has_who_asked(tmp_path: Path) -> None:
     bots, question = Bots(Network(), tmp_path), parse_question("client", END, capture=True)
-    with pytest.raises(RequestError, match="only people of policy"):
+    with pytest.raises(RequestError, match=phrases.CAPTURE_REFUSED):
         await bots.start().trace_path(question, Actor("slack", "T0TEAM:U0NOBODY"), lambda _: None)
     bots.journal.down = "disk full"
     with pytest.raises(RequestError, match="without an entry in the audit log: disk full"):

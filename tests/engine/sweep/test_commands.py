@@ -1,6 +1,7 @@
 """Tests the sweep commands: list, run now, pause and resume."""
 
 import asyncio
+import re
 from dataclasses import replace
 from datetime import timedelta
 
@@ -13,6 +14,7 @@ from bot.core.sweep.next_run import LEASE
 from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import CronSchedule, IntervalSchedule, QuietMode, Sweep
 from bot.engine.sweep.commands import SweepCommands
+from tests import phrases
 from tests.fakes.approval import ALICE, slack, terminal
 from tests.fakes.clock import START, FakeClock
 from tests.fakes.history import MemoryHistory
@@ -86,7 +88,7 @@ async def test_a_pause_is_taken_back_by_anybody_of_the_policy(bot: Keeping) -> N
     ],
 )
 async def test_a_pause_without_reason_or_end_is_refused(bot: Keeping, seconds: int, why: str, said: str) -> None:
-    with pytest.raises(RequestError, match=said):
+    with pytest.raises(RequestError, match=re.escape(said)):
         await desk(bot).pause("fleet", slack(ALICE), seconds=seconds, why=why)
     assert await bot.history.pauses(now=START) == []
 
@@ -94,9 +96,9 @@ async def test_a_pause_without_reason_or_end_is_refused(bot: Keeping, seconds: i
 @pytest.mark.parametrize(
     ("standing", "policy", "said"),
     [
-        (slack("T0TEAM:U0MALLORY"), None, "that id is not in the access policy"),
+        (slack("T0TEAM:U0MALLORY"), None, phrases.may_not_silence("alice")),
         (slack(ALICE, fault="deactivated"), None, "deactivated"),
-        (slack(ALICE), Policy(), "there is no access policy that names people"),
+        (slack(ALICE), Policy(), phrases.may_not_silence()),
     ],
 )
 async def test_a_stranger_may_neither_pause_nor_resume_nor_run(
@@ -110,7 +112,7 @@ async def test_a_stranger_may_neither_pause_nor_resume_nor_run(
             asked.resume("fleet", standing),
             asked.now("fleet", standing),
         ):
-            with pytest.raises(RequestError, match=said):
+            with pytest.raises(RequestError, match=re.escape(said)):
                 await refused
     assert await bot.history.fires("fleet") == []
 

@@ -35,6 +35,7 @@ from bot.core.sweep.sweep import CronSchedule, IntervalSchedule, QuietMode, Swee
 from bot.core.trends.retention import Retention
 from bot.engine.faults.silences import SilenceService
 from bot.probes import catalog as probes
+from tests import phrases
 from tests.fakes.approval import ALICE, slack
 from tests.fakes.fleet import Fleet
 from tests.fakes.recorded import Episode, Replayed, Script
@@ -200,10 +201,10 @@ async def lived(month: Month) -> None:
         fleet.herald.deaf = within(month.deaf, begin)
         fleet.history.down = "no space left on device" if within(month.down, begin) else ""
         if within(month.off, begin):
-            blame = "the bot was not running"
+            blame = phrases.MISSED_BOT_DOWN
             continue
         if fleet.history.down:
-            blame = "the store could not be reached"
+            blame = phrases.MISSED_STORE_DOWN
             await fleet.sweeper.trouble(sweep, fleet.history.down)
             continue
         for one in SWEEPS:
@@ -295,8 +296,8 @@ async def test_a_month_of_a_fleet(month: Month, capsys: pytest.CaptureFixture[st
     days = [night.astimezone(ZoneInfo("Europe/Berlin")).date() for night in nights]
     assert len(days) == len(set(days)) == DAYS - 2, "one each night, also when the clocks change, but for two missed"
     told = [line for message in messages.values() if message.digests for line in message.digests[-1].missed]
-    assert sum("the bot was not running" in line for line in told) == 3, "each sweep tells what it missed"
-    assert sum("the store could not be reached" in line for line in told) == 3
+    assert sum(phrases.MISSED_BOT_DOWN in line for line in told) == 3, "each sweep tells what it missed"
+    assert sum(phrases.MISSED_STORE_DOWN in line for line in told) == 3
     assert sum("store is down" in message.title for message in messages.values()) == 2, "each channel once"
     with capsys.disabled():
         print(figures(month))

@@ -19,6 +19,7 @@ from bot.core.sweep.schedule import due_times_between
 from bot.core.sweep.sweep import CronSchedule, IntervalSchedule, Overlap, Pause, StoppedSweep, Sweep
 from bot.engine.sweep import claimed_run as sweep_carry
 from bot.engine.sweep.scheduler import Scheduler
+from tests import phrases
 from tests.adapters.store.databases import empty
 from tests.fakes.clock import START, FakeClock
 from tests.fakes.herald import FakeHerald
@@ -141,7 +142,7 @@ async def test_what_was_missed_is_noted_and_the_newest_is_made_up_for(history: A
     await keeping(history, clock, SWEEP, journal=bot.journal).look()
     assert await states(history) == {"09:15": "missed", "09:30": "missed", "09:45": "missed", "10:00": "told"}
     (first, *_) = await history.fires("fleet", phases=[RunPhase.MISSED])
-    assert first.why == "the bot was not running"
+    assert first.why == phrases.MISSED_BOT_DOWN
 
 
 async def test_a_bot_that_was_away_for_a_month_notes_every_run(history: Any, clock: FakeClock) -> None:
@@ -258,7 +259,7 @@ async def test_a_run_that_is_due_while_one_goes_on_is_skipped_or_waits(
     await held(bot, 46)
     assert await states(history) == wanted
     (skipped,) = [fire for fire in await history.fires(phases=[RunPhase.SKIPPED]) if fire.due == START + 2 * QUARTER]
-    assert skipped.why == "the run of 09:15 UTC was still in progress"
+    assert skipped.why == f"the run of 09:15 UTC {phrases.RUN_OVERLAPS}"
 
 
 async def test_another_process_that_is_busy_counts_as_well(history: Any, clock: FakeClock) -> None:
@@ -386,7 +387,7 @@ async def test_a_run_of_a_sweep_that_left_the_plan_is_written_down_as_failed(his
     clock.tick(LEASE + 1)
     await keeping(history, clock, SWEEP).look()
     (fire,) = await history.fires("old")
-    assert "removed from sweeps.yaml" in fire.why
+    assert phrases.SWEEP_REMOVED in fire.why
 
 
 async def test_a_digest_that_the_chat_did_not_take_is_told_later_and_holds_up_no_run(
@@ -510,7 +511,7 @@ async def test_a_store_that_is_down_pauses_everything_and_is_blamed_for_what_was
     assert bot.scheduler.trouble == ""
     assert await states(history) == {"09:15": "missed", "09:30": "told"}
     (missed,) = await history.fires(phases=[RunPhase.MISSED])
-    assert missed.why == "the store could not be reached"
+    assert missed.why == phrases.MISSED_STORE_DOWN
 
 
 async def test_a_store_that_goes_away_during_a_run_has_it_run_again(clock: FakeClock) -> None:
