@@ -1,6 +1,6 @@
 # Prints a filtered keepalived configuration file and the files that it includes.
 
-emit() ( # pid, pid whose files count (0: the host), path, depth; a subshell, because it recurses
+emit() ( # pid, pid whose root to use (0: the host), path, depth; a subshell, because it recurses
   [ "$4" -lt 4 ] && text=$(read_inside "$2" "$3" "$MAX_CONFIG_BYTES") || return 0
   echo "-- file $1 $3"
   text=$(printf '%s\n' "$text" | awk "$CONFIG_FILTER")

@@ -1,9 +1,9 @@
 # Lists all processes.
 
-list_processes() { # prints the pid of every process, that of its parent, and its start time
+list_processes() { # prints the pid, parent pid and start time of every process
   grep -sH '' /proc/[0-9]*/stat | awk '
     { split($0, part, "/") }
     part[3] != pid { if (row != "") print pid, row; pid = part[3]; row = "" }
-    sub(/.*\) /, "") { row = $2 " " $20 } # the last one counts: a name may have line breaks
+    sub(/.*\) /, "") { row = $2 " " $20 } # the last match wins: a name may contain newlines
     END { if (row != "") print pid, row }'
 }

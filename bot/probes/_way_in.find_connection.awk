@@ -2,7 +2,7 @@
 
 function units_way(   places, came, n, path, k, line, look) { # returns the connection
   places = units_above(ENVIRON["VISIT"])
-  # sudo takes the variable away, but the login shell below the SSH server has it
+  # sudo removes the variable, but the login shell under sshd still has it
   came = ENVIRON["SSH_CONNECTION"]
   if (length(sprintf("%c-", 0)) == 2) {
     n = split(places, path, " ")
@@ -10,7 +10,7 @@ function units_way(   places, came, n, path, k, line, look) { # returns the conn
       while (came == "" && (getline line <path[k]) > 0) came = units_connection(line)
       close(path[k])
     }
-  } else { # the awk of busybox ends a line at NUL, which stands between the variables
+  } else { # busybox awk ends a line at NUL, which separates the variables
     look = "cat" places " 2>/dev/null | tr \"\\000\" \"\\n\""
     while (came == "" && (look | getline line) > 0) came = units_connection(line)
     close(look)

@@ -1,6 +1,6 @@
 # Prints the route of the SSH connection, and its client processes if they are local.
 
-follow_way_in() { # the four words of the connection: where it leads, and the processes at its other end if that is here
+follow_way_in() { # the four fields of SSH_CONNECTION
   route=$(ip -o route get "${1%%%*}" from "${3%%%*}")
   printf 'way route %s\n' "$route"
   case $route in local\ *) ;; *) return ;; esac

@@ -4,7 +4,7 @@
 printf '%s' "$CARRY" | awk '
   $1 == "queued" { queued[$3] = 1 } $1 == "accepts" { delete queued[$2] }
   END { for (inode in queued) print "unowned", inode }'
-# the holders that were seen, and their children: workers share the socket of the process that made it
+# the known owners and their children: workers inherit the socket from their parent
 family=$(list_processes | awk '
   BEGIN { n = split(ENVIRON["CARRY"], line, "\n")
     for (i = 1; i <= n; i++) { split(line[i], word); if (word[1] == "accepts") holder[word[3]] = 1 } }

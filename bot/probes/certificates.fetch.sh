@@ -11,7 +11,7 @@ while [ $# -ge 2 ]; do
   at=${2%:*}
   case $at in
     '*' | 0.0.0.0 | '[::]' | ::) at=127.0.0.1 ;;
-    *%*) at=${at%%\%*} ;; # what is bound to an interface
+    *%*) at=${at%%\%*} ;; # strip the interface suffix
   esac
   said=$(timeout 2 openssl s_client -connect "$at:$1" </dev/null 2>/dev/null)
   status=$?

@@ -32,7 +32,7 @@ awk '
 dump 2>/dev/null | awk "$PARSE_RULES"'
   BEGIN { pass = 1 }
   function deny(count, text) {
-    if (text ~ /ct state invalid|--ctstate INVALID/) return # it hits the odd packet of a connection that ended
+    if (text ~ /ct state invalid|--ctstate INVALID/) return # matches stray packets of closed connections
     found[++n] = count; at[n] = tool SUBSEP table SUBSEP chain; rule[n] = text
   }
   END {

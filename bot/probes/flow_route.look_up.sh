@@ -2,7 +2,7 @@
 
 # shellcheck disable=SC2086 # split into words on purpose
 # shellcheck disable=SC2154 # set by other parts of the program: flow_pid
-look() { # word, words for `ip route get`: its answer, then the card and the neighbour; sets $device and $source
+look() { # label, arguments of `ip route get`; prints the route, interface and neighbour; sets $device and $source
   word=$1 device= next= source=; shift
   said=$(at ip -o route get "$@" 2>&1); status=$?
   echo "$word $status $said"
@@ -21,7 +21,7 @@ look() { # word, words for `ip route get`: its answer, then the card and the nei
   echo "neighbour $(at ip -o neigh show to "$next" dev "$device")"
 }
 found=
-# Programs use the name of a host, where it resolves. Its address in the inventory may be another one.
+# Prefer the host's name if it resolves, as applications do. The inventory may have a different address.
 if [ -n "$flow_name" ] && [ -z "$flow_known" ]; then
   found=$(resolve "$flow_name" timeout 3) || [ $? = 127 ] || exit 125
 fi
@@ -39,11 +39,11 @@ if [ -z "$flow_source" ]; then
   look forth "$flow_to"
   [ -z "$source" ] || [ "$source" = "$flow_to" ] || look back "$source" from "$flow_to" iif "$device"
 else
-  # The card that has the address to which it was sent. If there is none, the card by which answers would leave.
+  # The ingress interface is the one with the address that was contacted, or else the one that replies would leave by.
   [ -n "$flow_card" ] || [ -z "$flow_via" ] ||
     flow_card=$(at ip -o addr show to "$flow_via" | awk '{ print $2; exit }')
   [ -n "$flow_card" ] || flow_card=$(at ip -o route get "$flow_source" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
-  # without a way back there is none, and only the routes of the destination itself can be asked
+  # without a return route the interface is unknown, so only the destination can be looked up
   set -- "$flow_to"; [ -z "$flow_card" ] || set -- "$flow_to" from "$flow_source" iif "$flow_card"
   look forth "$@"
   case $status$said in

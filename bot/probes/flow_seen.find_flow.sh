@@ -1,25 +1,25 @@
 # Prints the listeners, conntrack entries and IPVS connections of the flow.
 # shellcheck disable=SC2154 # set by other parts of the program: flow_protocol, flow_port, flow_pid, flow_to
 
-# for TCP not -l, with which the kernel walks the table of connections, too; ss then leaves out the state
+# for TCP, -l would make the kernel walk the connection table too; with a state filter, ss omits the state column
 case $flow_protocol in udp) kind=-lnu ;; *) kind='-nt state listening' ;; esac
-# with these variables ss reads the kernel's lists of UDP; by itself it would load the module udp_diag
+# these variables make ss read UDP sockets from /proc; otherwise it would load udp_diag
 export PROC_NET_UDP=/proc/net/udp PROC_NET_UDP6=/proc/net/udp6
 if [ "$flow_port" != 0 ]; then
-  # an old ss knows no -H
+  # old versions of ss lack -H
   # shellcheck disable=SC2086 # split into words on purpose
   found=$(at ss -H $kind "sport = :$flow_port" 2>/dev/null || at ss $kind "sport = :$flow_port") || exit
   printf '%s\n' "$found" | sed -n 's/^ *\([0-9]\)/LISTEN \1/; /^[A-Z]*  *[0-9]/s/^/listen /p'
 fi
 net=/proc/net; [ "$flow_pid" = 0 ] || net=/proc/$flow_pid/net
-pick() { # the flows that begin with this destination: the first of them with an answer, and without
+pick() { # prints the first ten replied and ten unreplied conntrack entries with this original destination
   awk -v to="dst=$flow_to" -v port="dport=$flow_port" -v protocol="$flow_protocol" '
     match($0, / dst=[^ ]+ sport=[^ ]+ dport=[^ ]+ /) && split(substr($0, RSTART + 1, RLENGTH - 2), word, " ") &&
       word[1] == to && word[3] == port && $0 ~ "(^| )" protocol " " && n[/UNREPLIED/ ? 1 : 0]++ < 10 {
       print "tracked", $0
     }'
 }
-# a shell would read one digit
+# cat, because the shell's read would get only the first digit of a sysctl
 # shellcheck disable=SC2046 # split into words on purpose
 set -- $(cd /proc/sys/net/netfilter && at cat nf_conntrack_count nf_conntrack_udp_timeout nf_conntrack_max \
   nf_conntrack_buckets)

@@ -11,7 +11,7 @@ function identity(   k, path, word, size, page) {
   for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^(btime [0-9]+$|cpu[0-9])/) say(ROW[path, k])
   path = "/etc/os-release"
   for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^(ID|PRETTY_NAME|VERSION_ID)=/) say(ROW[path, k])
-  # the same size in bytes and in pages; it may grow in between
+  # the same size in bytes and in pages; it may grow between the two reads
   if (split(ROW["/proc/self/statm", 1], word) && size > 0 && word[1] > 0)
     for (page = 4096; page * 1.5 < size / word[1]; ) page *= 2
   if (page) say("page_size=" page); else ask("page")

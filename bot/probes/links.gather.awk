@@ -30,8 +30,8 @@ function links(   at, path, k, n, part, name, where, drivers, masters, told) {
   }
   if (told != "") ask(substr(told, 2))
 }
-function links_narrow(at, drivers,   line, word, path, part, least) { # the way out takes less than what leads to it
-  # the default route is the first row, below the titles
+function links_narrow(at, drivers,   line, word, path, part, least) { # is the uplink's MTU below a virtual link's?
+  # the default route is the first row after the header
   if ((getline line <"/proc/net/route") > 0 && (getline line <"/proc/net/route") > 0 && split(line, word) && \
     word[2] == "00000000" && word[8] == "00000000") least = ROW[at word[1] "/mtu", 1] + 0
   close("/proc/net/route")
@@ -48,7 +48,7 @@ function links_clamp(   got, line, word, tables) {
     if (word[1] == "nf_tables" && word[3] > 0) tables = " /rules"
   }
   close("/proc/modules")
-  if (got < 0) return " /rules" # a kernel without modules: there is none to load
+  if (got < 0) return " /rules" # a kernel without module support cannot load one
   if (tables == "") say("mss free")
   return tables
 }

@@ -1,6 +1,6 @@
 # Prints the unresolved neighbours that are the next hop of a route.
 
-hops() { # family, addresses (all without any); a router's tables are read in part
+hops() { # family, addresses (default: all); a router's large tables are only partly read
   # shellcheck disable=SC2154 # set by other parts of the program: ip
   said=$($enter "$ip" -s "-$1" neigh show nud failed nud incomplete 2>/dev/null) ||
     said=$($enter "$ip" "-$1" neigh show) || return

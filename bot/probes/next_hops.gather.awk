@@ -19,7 +19,7 @@ function next_hops(   i, k, word, watched, before, four, six) {
     if (four != "" || six) ask(ID[i] " " PID[i] " " (four == "" ? "-" : four) " " (six ? "yes" : "-"))
   }
 }
-function next_hops_four(i, before, watched,   path, line, word, n, found) { # those unresolved in both looks
+function next_hops_four(i, before, watched,   path, line, word, n, found) { # IPv4, unresolved in both samples
   path = net(i, "arp")
   while ((getline line <path) > 0) {
     split(line, word)

@@ -26,7 +26,7 @@ function nics(   k, n, path, part, name, cards, lost, queues, word, watched, bef
     if (!watched || slow[name] || lost[name] - before[name] >= NICS_MIN_DROPS ||
       queues - before["all"] >= NICS_MIN_DROPS) ask(name)
 }
-function nics_slow(name, driver,   at, speed) { # whether its driver usually drives more
+function nics_slow(name, driver,   at, speed) { # whether the link is slower than is usual for its driver
   at = "/sys/class/net/" name
   if (ROW[at "/carrier", 1] != 1) return 0
   at = at "/device/net/" name; speed = ROW[at "/speed", 1] + 0

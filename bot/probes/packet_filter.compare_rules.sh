@@ -13,7 +13,7 @@ done
   echo again; read -r ended rest </proc/uptime; dump; echo "between $began $ended"; } 2>/dev/null |
   awk "$PARSE_RULES"'
   function deny(count, text,   key) {
-    if (count == "-" && text ~ /ct state invalid/) return # it hits the odd packet of a connection that ended
+    if (count == "-" && text ~ /ct state invalid/) return # matches stray packets of closed connections
     key = tool "\t" table "\t" chain "\t" text; key = key "\t" seen[pass, key]++
     if (!pass) { before[key] = count; return }
     if (count != "-") { if (!(key in before) || count <= before[key]) return; count -= before[key] }
@@ -28,7 +28,7 @@ done
   }'
 # shellcheck disable=SC2154 # set by other parts of the program: ip
 $ip -o -4 addr show
-# connections that wait for an answer, and whether they are in the host's table; a large one takes long to read
+# find unanswered connections, and check whether the host's conntrack table has them; a large table is slow to read
 count=$(cat /proc/sys/net/netfilter/nf_conntrack_count 2>/dev/null) || exit 0
 [ -n "$guests" ] && [ "$count" -gt 0 ] && [ "$count" -le 50000 ] && [ -r /proc/net/nf_conntrack ] || exit 0
 awk -v guests="$guests" '

@@ -7,7 +7,7 @@ function packet_filter(   k, word, tools, path, lost, unsent, line, before, user
   tools = (ROWS["/proc/net/ip_tables_names"] ? " ip" : "") (ROWS["/proc/net/ip6_tables_names"] ? " ip6" : "")
   if (ROWS["/sys/module/nf_tables/refcnt"] || (getline line <"/proc/modules") < 0) tools = tools " nft"
   close("/proc/modules")
-  # only root is told which tables there are; what was lost everybody may see
+  # only root can list the tables, but any user can read the loss counters
   while ((getline line <"/proc/self/status") > 0) if (line ~ /^Uid:/ && split(line, word)) user = word[3]
   close("/proc/self/status"); if (user + 0) tools = " closed"
   for (k = 0; (getline line <"/proc/net/ip_vs") > 0 && k < 4; k++) ;

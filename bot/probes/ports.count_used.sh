@@ -7,20 +7,20 @@ decimal='function decimal(hex,   i, n) {
 }'
 base=/proc/sys/net/ipv4
 files="$base/ip_local_port_range $base/ip_local_reserved_ports $base/tcp_tw_reuse $base/tcp_timestamps"
-look() { # a namespace whose sockets can hold half of its range
+look() { # for a namespace with enough sockets to fill half of its port range
   cat "/proc/$1/net/tcp" "/proc/$1/net/tcp6" 2>/dev/null | awk -v limits="$*" "$decimal"'
     BEGIN { split(limits, limit, " "); low = limit[2] + 0; high = limit[3] + 0; half = limit[4] / 2 }
     $1 ~ /^[0-9]+:$/ {
       split($2, local, ":"); port = decimal(local[2])
       if (port < low || port > high) next
-      if ($4 == "0A") { serves[port] = 1; next } # listeners stand before the connections
+      if ($4 == "0A") { serves[port] = 1; next } # listeners are listed before connections
       key = local[1] " " $3; n[key]++
       if ($4 == "01") open[key]++
       if ($4 == "06") waits[key]++
       if ($4 == "08") left[key]++
       if ($4 == "02") opening[key]++
       if (port in serves) next
-      from = local[1]; if (index(from, "0000000000000000FFFF0000") == 1) from = substr(from, 25) # IPv4 within IPv6
+      from = local[1]; if (index(from, "0000000000000000FFFF0000") == 1) from = substr(from, 25) # IPv4-mapped
       all[from]++; if ($4 == "06") ends[from]++
       if (!((from, port) in held)) { held[from, port] = 1; taken[from]++ }
       if (n[key] == 1) ways[from]++
@@ -35,7 +35,7 @@ look() { # a namespace whose sockets can hold half of its range
 enter() { # pid, sockets
   inside=$(nsenter -t "$1" -n grep -sH '' $files)
   [ -n "$inside" ] || { barred "$1" "$1"; return 0; }
-  # old kernels have some of these once for all namespaces, and show them in the first one alone
+  # on old kernels some of these sysctls are global, and visible only in the initial namespace
   limits=$({ grep -sH '' $files; printf '%s\n' "$inside"; } | awk -F: -v pid="$1" -v n="$2" '
     { key = $1; sub(/.*\//, "", key); value[key] = $2 }
     END {

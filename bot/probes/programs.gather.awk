@@ -9,7 +9,7 @@ function programs(   k, n, pid, word, path, user, key, m, row, count, first, las
   n = processes()
   for (k = 1; k <= n; k++) {
     pid = PROC[k]
-    # neither zombies nor kernel threads (PF_KTHREAD)
+    # skip zombies and kernel threads (PF_KTHREAD)
     if (!(pid in user) || split(AFTER[pid], word) < 20 || word[1] ~ /[ZX]/ || int(word[7] / 2097152) % 2) continue
     key = user[pid] "\t" programs_group("/proc/" pid "/cgroup") "\t" NAME[pid]
     if (!(key in count)) { row[++m] = key; first[key] = last[key] = word[20]; oldest[key] = pid }
@@ -22,7 +22,7 @@ function programs(   k, n, pid, word, path, user, key, m, row, count, first, las
   }
   say("programs " m + 0)
   programs_users(row, m)
-  for (k = 1; k <= 2 * m; k++) { # those of the host first
+  for (k = 1; k <= 2 * m; k++) { # host processes first
     key = row[k > m ? k - m : k]; pid = oldest[key]
     if ((k > m) != (key ~ /docker|kubepods|containerd|libpod|crio|lxc|machine\.slice/)) continue
     if (told++ >= PROGRAMS_MAX_SHOWN) continue

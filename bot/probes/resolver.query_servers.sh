@@ -18,7 +18,7 @@ if command -v bash >/dev/null && command -v od >/dev/null && command -v timeout 
 elif command -v nslookup >/dev/null; then
   read -r new </proc/sys/kernel/random/uuid; new=netdiag-${new%%-*}
   own=; case $servers in *own=*) own=${servers##*own=}; own=${own%%[!A-Za-z0-9_.-]*} ;; esac
-  code_of() { # of the answer, as in its packet; empty without one
+  code_of() { # prints the flags byte with the RCODE in hex, or nothing without a response
     case $1 in
       *'timed out'*|*'no servers could'*|*[Rr]efused*|*nreachable*|'') ;;
       *SERVFAIL*) echo 82 ;; *REFUSED*) echo 85 ;; *NXDOMAIN*|*"can't "*) echo 83 ;; *) echo 80 ;;

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Queries each DNS server over bash's /dev/udp.
 
-question() { # a name, and its type: puts the packet into $packet, as a format of printf
+question() { # name, type; sets $packet to the query, as a printf format
   packet='nd\1\0\0\1\0\0\0\0\0\0'; rest=${1:+$1.}
   while [ -n "$rest" ]; do
     part=${rest%%.*}; rest=${rest#*.}; printf -v size '\\x%02x' "${#part}"; packet=$packet$size$part
@@ -42,7 +42,7 @@ also() {
     case $said in ' 6e 64 '*) set -- "$1" "$2" $said; echo "$1 $2 $6"; return ;; esac
   done 2>/dev/null
 }
-behind() { # the shell itself reads the first byte: no process for servers that are well
+behind() { # queries an upstream server; the shell reads the reply itself, which saves a process
   result=silent; question "$new.example.com" 1
   { exec 5<>"/dev/udp/$1/53"; } 2>/dev/null && for try in 1 2 3; do
     # shellcheck disable=SC2059 # the packet is written as a printf format

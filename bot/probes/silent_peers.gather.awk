@@ -9,7 +9,7 @@ function silent_peers(   i, path, open, again, word, six) {
   for (i = 1; i <= SPACES; i++) {
     again = counter(net(i, "netstat"), "TcpExt", "TCPTimeouts")
     path = net(i, "snmp"); open = counter(path, "Tcp", "CurrEstab")
-    if (again == "" || open == "") continue # its last process ended
+    if (again == "" || open == "") continue # the namespace's last process exited
     silent_peers_read++
     if (again < 3 || open + counter(path, "Tcp", "ActiveOpens") == 0) continue
     open -= silent_peers_look(i, "tcp", open > 2000)
@@ -21,7 +21,7 @@ function silent_peers(   i, path, open, again, word, six) {
   if (silent_peers_more) say("more " silent_peers_more)
 }
 function silent_peers_look(i, name, many,   path, pick, line, got, word, part, tries, serves, open, key, age, ours, n) {
-  path = net(i, name) # of a long list, grep picks the same rows in a fraction of the time
+  path = net(i, name) # on a long table, grep selects the same rows much faster
   pick = "grep -sE ' 0(A [0-9A-F]+:[0-9A-F]+|[128] [0-9A-F]+:[0-9A-F]+ 0[14]:[0-9A-F]+) ' " path
   while ((got = many ? (pick | getline line) : (getline line <path)) > 0) {
     if (line ~ / 0A [0-9A-F]+:[0-9A-F]+ /) { split(line, word); serves[substr(word[2], length(word[2]) - 3)] = 1 }
@@ -43,10 +43,10 @@ function silent_peers_look(i, name, many,   path, pick, line, got, word, part, t
     }
   }
   close(many ? pick : path)
-  if (got < 0 && (getline line <net(i, "snmp")) > 0) say("barred " ID[i]) # and its last process has not ended
+  if (got < 0 && (getline line <net(i, "snmp")) > 0) say("barred " ID[i]) # the namespace still exists
   return open + 0
 }
-function silent_peers_age(timer, tries, wait, left,   first, k, age) { # at least
+function silent_peers_age(timer, tries, wait, left,   first, k, age) { # a lower bound
   first = wait + 0
   if (timer == "01") {
     if (first > 12000) first = 12000
@@ -60,7 +60,7 @@ function silent_peers_hex(text,   k, n) {
   for (k = 1; k <= length(text); k++) n = n * 16 + index("0123456789ABCDEF", substr(text, k, 1)) - 1
   return n + 0
 }
-function silent_peers_address(text,   k, word, out) { # of words in the order of the processor
+function silent_peers_address(text,   k, word, out) { # from words in host byte order
   sub(/^0000000000000000FFFF0000/, "", text)
   for (k = 1; k < length(text); k += 8) {
     word = substr(text, k, 8); word = substr(word, 7) substr(word, 5, 2) substr(word, 3, 2) substr(word, 1, 2)

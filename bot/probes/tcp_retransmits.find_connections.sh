@@ -1,6 +1,6 @@
 # Prints the retransmitting connections, and pings their peers to detect an MTU black hole.
 
-# two packets of each size; whoever answers one of them is reached
+# sends two pings of each size; one reply counts as reachable
 echo_of() { # namespace, address, size of the packet with its headers
   family=-4; head=28; case $2 in *:*) family=-6; head=48 ;; esac
   said=$($enter ping $family -n -q -c 2 -i 0.3 -W 1 -M 'do' -s $(( $3 - head )) "$2" 2>&1); status=$?
@@ -17,7 +17,7 @@ while [ $# -ge 2 ]; do
   }
   rows=$(printf '%s\n' "$rows" | grep -v '^State' | awk -v id="$1" -v shown="$MAX_SHOWN" "$PARSE_SOCKETS")
   printf '%s\n' "$rows"
-  # established, sent again three times and more, and more waiting than one segment holds
+  # established, with at least three retransmissions and more than one segment queued
   for path in $(printf '%s\n' "$rows" | awk '
     $1 == "row" && $3 == "ESTAB" && $7 >= 3 && $4 >= $9 && $9 > 0 && $10 >= 576 {
       peer = $6; sub(/:[0-9]+$/, "", peer); gsub(/[][]/, "", peer); sub(/^::ffff:/, "", peer)

@@ -14,8 +14,8 @@ function tcp_retransmits(   i, path, again, before, word, open) {
       tcp_retransmits_waits(i, open)) ask(ID[i] " " PID[i])
   }
 }
-function tcp_retransmits_waits(i, open,   k, path, line, word, found) { # sent again three times and more
-  for (k = 0; k < 2 && open > 0 && !found; k++) { # reading a table takes long: not another one if all were in the first
+function tcp_retransmits_waits(i, open,   k, path, line, word, found) { # at least 3 retransmissions
+  for (k = 0; k < 2 && open > 0 && !found; k++) { # slow, so skip IPv6 if IPv4 had all the connections
     path = net(i, k ? "tcp6" : "tcp")
     while (!found && (getline line <path) > 0) if (line ~ / 01 [0-9A-F]+:[0-9A-F]+ 0/) {
       open--; found = split(line, word) && word[6] ~ /^01:/ && word[7] >= "00000003"

@@ -5,7 +5,7 @@
     rest = substr($0, at + length(name) + 2); sub(/[ ,].*/, "", rest); return rest + 0
   }
   /^[[:blank:]]/ { held = held $0; next }
-  { line = $0; if (held != "") look(); held = line }  # look() takes $0 for itself
+  { line = $0; if (held != "") look(); held = line }  # look() overwrites $0
   END { if (held != "") look(); if (n > shown) print "more", id, n - shown }
   function look(again, total, part, mss, size) {
     $0 = held

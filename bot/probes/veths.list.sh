@@ -4,7 +4,7 @@
 links=$($ip -o link show type veth) || exit
 [ -z "$links" ] || printf '%s\n' "$links"
 echo
-# where no wire leads to a name, it does not matter which names there are; but an old ip tells only numbers
+# the names only matter if a veth leads to a named namespace, but old versions of ip print only ids
 case $links in
   *" link-netns "*) ;;
   *" link-netnsid "*)

@@ -5,7 +5,7 @@ tap=no; [ ! -e "$1" ] || tap=yes
 used=no
 if [ -e /dev/kvm ]; then
   used=yes
-  # a module in use counts its machines; where it is built in nothing is counted
+  # a loaded module's use count shows whether VMs are running; a built-in one has no count
   for module in kvm_intel kvm_amd; do
     [ ! -r /sys/module/$module/refcnt ] || { read -r n </sys/module/$module/refcnt; [ "$n" -gt 0 ] || used=no; }
   done

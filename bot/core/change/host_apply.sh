@@ -1,7 +1,7 @@
 # Applies a change: checks the preconditions, arms the automatic rollback, runs the steps and verifies the result.
 
-# arm: start the automatic revert. It gets its text and not the name of a file, which may be gone when it is needed. It
-# says who it is as soon as it waits.
+# arm: start the automatic rollback. It gets its script as text, because the file may be gone by the time it is needed.
+# It prints its process identity once it is waiting.
 arm() {
   # shellcheck disable=SC2016 # this is code for another program
   DEADMAN=$(NETDIAG_UNDO=$UNDO setsid "$SH" -c 'eval "$NETDIAG_UNDO"' "$E/undo" \
@@ -9,8 +9,8 @@ arm() {
   [ -n "$DEADMAN" ] || { put void; refuse unarmed 'the automatic revert could not be started'; }
 }
 
-# failed WHY: a reversible change is taken back at once; either way the host says what state it is in. An irreversible
-# step that has not ended has not failed: what it started may go on, and the host's state will tell.
+# failed WHY: roll back a reversible change at once, and report the host's state. An irreversible step that timed out
+# has not necessarily failed: what it started may still be running, so the host's state decides later.
 failed() {
   if [ -n "$REVERSIBLE" ]; then
     if restore; then put failed; disarm; answer 13 failed "$1" restored; fi
@@ -39,7 +39,7 @@ main() {
   [ -z "$REVERSIBLE" ] || outlive
   enter intent
   [ -z "$REVERSIBLE" ] || arm
-  # The machine may have slept while it was read.
+  # The host may have been suspended during the checks.
   now
   [ "$NOW" -le "$NOT_AFTER" ] || { put void; refuse late 'the deadline passed while the host was read'; }
   put begun || unwritten

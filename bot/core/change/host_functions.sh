@@ -13,14 +13,14 @@ NL='
 
 tell() { P="$P$*$NL"; }
 
-# hex TEXT: its first 2 KB as hex, in HEX. "-" is nothing.
+# hex TEXT: set HEX to the first 2 KB of TEXT in hex, or to "-" if it is empty.
 hex() {
   HEX=
   [ -z "$1" ] || HEX=$(printf '%s' "$1" | od -An -v -tx1 -N 2048 | tr -d ' \n')
   HEX=${HEX:--}
 }
 
-# answer EXIT WORD...: the one framed answer, and the end.
+# answer EXIT WORD...: print the framed answer and exit.
 answer() {
   code=$1; shift
   tell result "$@"
@@ -37,17 +37,17 @@ need() {
   timeout -s KILL 5 sleep 0 >/dev/null 2>&1 || refuse tools 'this host has no timeout command that knows -s KILL'
 }
 
-# uptime: seconds since the boot, in UP. Unlike the time of day, it never jumps.
+# uptime: set UP to the seconds since boot. Unlike the wall clock, it never jumps.
 uptime() { read -r UP rest </proc/uptime; UP=${UP%%.*}; }
 
-# now: the Unix time, in NOW. The clock is read once; from then on, the seconds since the boot count.
+# now: set NOW to the Unix time. The wall clock is read only once; uptime advances it afterwards.
 now() {
   uptime
   [ -n "$BOOTED" ] || BOOTED=$(($(date +%s) - UP))
   NOW=$((BOOTED + UP))
 }
 
-# born PID: its start time in clock ticks (stat field 22), in BORN. Nothing if there is no such process or it has ended.
+# born PID: set BORN to the process's start time in clock ticks (stat field 22), or empty if it has exited.
 born() {
   BORN=
   { read -r line <"/proc/$1/stat"; } 2>/dev/null || return 1
@@ -56,7 +56,7 @@ born() {
   [ "$1" = Z ] || BORN=${20}
 }
 
-# self: this very process, as "PID START BOOT", in ME.
+# self: set ME to this process's identity, "PID START BOOT".
 self() {
   read -r pid rest </proc/self/stat
   read -r boot </proc/sys/kernel/random/boot_id
@@ -64,7 +64,7 @@ self() {
   ME="$pid $BORN $boot"
 }
 
-# alive "PID START BOOT": is that very process still there?
+# alive "PID START BOOT": succeed if that process is still running.
 alive() {
   # shellcheck disable=SC2086 # split into words on purpose
   set -- $1
@@ -72,9 +72,9 @@ alive() {
   [ "$#" = 3 ] && [ "$3" = "$boot" ] && born "$1" && [ "$BORN" = "$2" ]
 }
 
-# lock SECONDS: one change at a time on this host. flock goes with its process; without flock a symbolic link
-# names its owner, and only the holder of a second link may remove what a dead owner left. An undo goes on without the
-# lock where nobody can hold it.
+# lock SECONDS: allow one change at a time on this host. flock is released when its process exits. Without flock, a
+# symlink names the owner, and removing a stale one requires a second symlink. A rollback continues without the lock
+# if nobody can acquire it.
 lock() {
   n=$1 idle=0 WAITED=
   if command -v flock >/dev/null 2>&1; then
@@ -109,7 +109,7 @@ lock() {
 
 unlockable() { refuse lock "the lock $LOCK cannot be opened as uid $(id -u)"; }
 
-# reach: the lock's file as descriptor 9. One that can only be read will do, or one that was opened before it was gone.
+# reach: open the lock file as descriptor 9. Falls back to read-only, then to descriptor 8 if the file was deleted.
 reach() {
   if { true >>"$LOCK"; } 2>/dev/null; then exec 9>>"$LOCK"
   elif { true <"$LOCK"; } 2>/dev/null; then exec 9<"$LOCK"
@@ -127,11 +127,11 @@ unlock() {
   fi
 }
 
-# sign: the lock's file names the changes that were begun since the boot, and their automatic reverts. Where the ledger
-# is gone, this is what is left to know.
+# sign: append this change and its rollback process to the lock file, which lists the changes started since boot.
+# That list is the fallback if the ledger is lost.
 sign() { { printf '%s %s\n' "$ID" "${DEADMAN:--}" >>"$LOCK"; } 2>/dev/null; }
 
-# signed: was this change begun since the boot? LAST is the change that was begun last.
+# signed: succeed if this change was started since boot. Sets LAST to the most recently started change.
 signed() {
   found=1 LAST=
   { true <"$LOCK"; } 2>/dev/null || return 1
@@ -147,14 +147,14 @@ busy() {
   refuse busy "another change is at work on this host ($LOCK is held)"
 }
 
-# armed: does the automatic revert still wait for its time?
+# armed: succeed if the automatic rollback is still pending.
 armed() {
   signed || DEADMAN=
   { read -r DEADMAN <"$E/deadman"; } 2>/dev/null
   alive "$DEADMAN"
 }
 
-# disarm: the revert ends here and now, for it may not be able to read in the ledger that it is not needed.
+# disarm: kill the rollback process, because it may be unable to read from the ledger that it is no longer needed.
 disarm() { ! armed || kill -s KILL -- "-${DEADMAN%% *}" 2>/dev/null; }
 
 clock() {
@@ -165,26 +165,26 @@ clock() {
   [ "$NOW" -le "$NOT_AFTER" ] || refuse late "the program came $((NOW - NOT_AFTER)) s after its deadline"
 }
 
-# recall: does the ledger know this change, and what does it say? STATE is "none" where a program died at once.
+# recall: set STATE and AT from the ledger; fail without an entry. STATE is "none" if a program died before writing it.
 recall() {
   [ -d "$E" ] || return 1
   STATE=none AT=0
   { read -r STATE AT <"$E/state"; } 2>/dev/null || { STATE=none; AT=0; }
 }
 
-# write FILE TEXT: a new file of the entry, on the disk. If that fails, WHY says why.
+# write FILE TEXT: write and fsync a file of the ledger entry. On failure, WHY has the error.
 write() { WHY=$(printf '%s' "$2" | dd of="$E/$1" conv=fsync 2>&1); }
 
-# put STATE: the ledger's word on this change. The new one takes the place of the old one as a whole.
+# put STATE: atomically replace this change's state in the ledger.
 put() {
   now
   WHY=$(exec 2>&1; printf '%s\n' "$1 $NOW" | dd of="$E/state.new" conv=fsync && exec mv -f "$E/state.new" "$E/state")
 }
 
-# flush: a new name in a directory may be lost with the power until the directory itself is on the disk.
+# flush: sync the directories, because a new file can be lost in a power failure until its directory is on disk.
 flush() { timeout -s KILL 10 sync "$E" "$LEDGER" >/dev/null 2>&1 9>&-; }
 
-# enter STATE: a new entry, with its state last. One that is there already stays as it is.
+# enter STATE: create the ledger entry, writing its state last. An existing entry is left untouched.
 enter() {
   WHY=$(exec 2>&1; [ -d "$LEDGER" ] || mkdir -p "$LEDGER"; exec mkdir "$E") || unwritten
   write change "$CHANGE" && write undo "$UNDO" && put "$1" || { rm -rf "$E"; unwritten; }
@@ -192,7 +192,7 @@ enter() {
 
 unwritten() { refuse ledger "the ledger $LEDGER cannot be written as uid $(id -u): ${WHY:-no space}"; }
 
-# hear MARK: what is said up to the line "MARK WORD...". SAID is its first 64 KB with single blanks, END those words.
+# hear MARK: read up to the line "MARK WORD...". SAID gets the first 64 KB, whitespace collapsed, and END the words.
 hear() {
   SAID= END=
   while IFS= read -r line; do
@@ -204,8 +204,8 @@ hear() {
   SAID=$*
 }
 
-# look ARGV...: a read. FLAT is its output, ERRORS what it complained of, and STATUS how it ended: nothing, if it could
-# not be started.
+# look ARGV...: run a read-only command. Sets FLAT (stdout), ERRORS (stderr) and STATUS (the exit status, or empty if
+# it could not be started).
 look() {
   read -r mark </proc/sys/kernel/random/uuid
   heard=$(
@@ -218,9 +218,9 @@ look() {
   STATUS=${heard%% *} ERRORS=${heard#* }
 }
 
-# check KIND INDEX equals|differs EXPECTED ARGV...: a read holds when it ended with 0 and printed what is expected.
-# The bot knows what that is, and is told "=". UNREAD: no process could be started for it, which says nothing about the
-# host's state.
+# check KIND INDEX equals|differs EXPECTED ARGV...: pass if the command exits 0 and its output compares as requested.
+# Output that equals EXPECTED is reported as "=". UNREAD is set if the command could not be started, which says nothing
+# about the host's state.
 check() {
   kind=$1 index=$2 compare=$3 expected=$4
   shift 4
@@ -237,8 +237,8 @@ check() {
   [ "$holds" = 1 ]
 }
 
-# act KIND INDEX ARGV...: run one step to its end. 4 KB for its output are taken beforehand, so that a full /run does
-# not make it fail. It is told if the step failed. OVERDUE: it had not ended when its time was over.
+# act KIND INDEX ARGV...: run one step. 4 KB are preallocated for its output, so that a full /run cannot make it fail.
+# The output is reported only on failure. OVERDUE is set if the step timed out.
 act() {
   kind=$1 index=$2 out=$LOCK.out OVERDUE= HEX=-
   shift 2
@@ -255,7 +255,7 @@ act() {
   return "$ACTED"
 }
 
-# eventually N FUNCTION: try up to N times, a second apart; only the last readings are told.
+# eventually N FUNCTION: try up to N times, a second apart; only the last attempt is reported.
 eventually() {
   before=$P tries=$1
   until P=$before AMISS=; "$2"; do
@@ -265,10 +265,10 @@ eventually() {
   done
 }
 
-# take_back: run the inverse where the target is still the target; what is read afterwards decides.
+# take_back: run the inverse steps if the target is unchanged, then verify that the preconditions hold again.
 take_back() { AMISS=; SAME && INVERSE && AMISS= && eventually "$SETTLE" PRE; }
 
-# restore: more than once, for what is missing now (memory, a process, a disk) may be there in a moment.
+# restore: retry the rollback, because a shortage of memory, processes or disk space may be temporary.
 restore() {
   left=5
   until take_back; do

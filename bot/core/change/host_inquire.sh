@@ -5,16 +5,16 @@ main() {
   lock "$WAIT" || busy
   if recall; then
     case $STATE in
-      # We hold the lock, so its program is over: what had not begun never will.
+      # We hold the lock, so the change's program has exited and can no longer start it.
       none | intent) put void ;;
-      # What a step started goes on until the next boot at most.
+      # Nothing that a step started survives a reboot.
       underway) signed || STATE=begun ;;
     esac
   elif signed; then
-    # The ledger is gone, but not what this change did.
+    # The ledger was lost, but the lock file shows that this change was started.
     STATE=begun AT=0
   else
-    # A program that is still under way must find the change as seen.
+    # Record the change as void, so that a delayed program refuses to apply it.
     STATE=absent AT=0
     enter void
     flush

@@ -1,6 +1,6 @@
 # Rolls a change back, automatically if it is not confirmed in time, or manually with `sh undo now`.
 
-# revive: a shell that cannot start a process ends. While the process table is full, begin again in this very process,
+# revive: a shell exits when fork fails. While the process table is full, re-exec the rollback in the same process
 # once a second.
 revive() {
   [ -z "$OVER" ] || { unlock; exit; }
@@ -12,7 +12,7 @@ revive() {
   exec "$SH" -c 'eval "$NETDIAG_UNDO"' "$E/undo" again
 }
 
-# was_old: the host reads as before the change, and not as after it.
+# was_old: succeed if the preconditions hold and the postconditions do not.
 was_old() { PRE && ! POST; }
 
 by_hand() {
@@ -28,7 +28,7 @@ by_hand() {
     put reverted; disarm
     echo reverted; exit 0
   else
-    # The automatic revert tries again if it is still to come.
+    # A pending automatic rollback will try again.
     armed || put unrestored
   fi
   echo unrestored
@@ -36,7 +36,7 @@ by_hand() {
   exit 1
 }
 
-# Run by itself unless confirmed in time; by hand: sh undo now
+# Runs automatically unless the change is confirmed in time. To run it manually: sh undo now
 main() {
   # shellcheck disable=SC2034 # read by other parts of the program: UNDOING
   UNDOING=yes OVER= TEXT=${NETDIAG_UNDO:-}
@@ -51,7 +51,7 @@ main() {
     sleep "$WITHIN"
   fi
   until lock 60; do :; done
-  # The program was at work until now: the time to confirm begins when it ends.
+  # The change held the lock until now, so the confirmation timeout starts again.
   if [ -n "$WAITED" ]; then unlock; sleep "$WITHIN"; until lock 60; do :; done; fi
   recall || STATE=none
   case $STATE in

@@ -10,7 +10,7 @@ counted=$(for pid in $tables; do
   case $? in
     0) ;;
     124 | 137 | 143) printf '\ncut\n' ;;
-    *) "$@" || printf '\ncut\n' ;; # an old busybox wants `timeout -t`
+    *) "$@" || printf '\ncut\n' ;; # old versions of busybox need `timeout -t`
   esac
 done 2>/dev/null | awk -v most="$MAX_CONNECTIONS" '
   $1 == "in" { pid = $2; next }

@@ -4,10 +4,10 @@
 inside='
 said=$(ipvsadm -Ln --timeout 2>&1) || said=${said:-no timeouts}
 echo "timeout $table" $said
-# not with read: the kernel gives a sysctl whole or not at all, and read asks for one byte
+# read fetches one byte at a time, which does not work for sysctls
 cd /proc/sys/net/ipv4/vs && grep -sH "" conn_reuse_mode conntrack expire_nodest_conn expire_quiescent_template |
   while IFS=: read -r key value; do echo "sysctl $table $key $value"; done
-# not with "type local", of which busybox makes nothing
+# busybox does not support "type local"
 for family in 4 6; do ip -$family -o route show table local; done 2>/dev/null | awk -v pid="$table" "
   \$1 == \"local\" { print \"local\", pid, \$2 }"
 '
@@ -31,12 +31,12 @@ if [ "$SAMPLE" = 1 ]; then
       pid=${file#/proc/}; pid=${pid%/comm}
       [ "$name" != keepalived ] || read_virtual_servers "$pid" || continue
       for table in $tables; do
-        # processes of one namespace share its files, and everybody may compare them
+        # processes in one namespace share its /proc/PID/net files, and comparing those needs no privileges
         [ "/proc/$pid/net/dev" -ef "/proc/$table/net/dev" ] || continue
         echo "owner $table $name"
         [ "$name" != keepalived ] || print_configuration "$table" "$pid"
         [ "$name" = kube-proxy ] || continue
-        # addresses that it was told to leave alone, on its command line or in the configuration that this names
+        # addresses that it is configured to exclude, on its command line or in its configuration file
         words=$(tr '\0' '\n' <"/proc/$pid/cmdline")
         file=$(printf '%s\n' "$words" | sed -n 's/^--config=//p')
         {

@@ -18,7 +18,7 @@ for pid in $pids; do
     *,cpu,* | *,freezer,*) group=/sys/fs/cgroup/$controllers$path ;;
     *) continue ;;
     esac
-    case " $* " in *" $group/cpu.stat "*) continue ;; esac # parent and child share it, and it counts once
+    case " $* " in *" $group/cpu.stat "*) continue ;; esac # parent and child share a cgroup; read it once
     set -- "$@" "$group/cpu.stat" "$group/cgroup.events" "$group/freezer.state"
     ! grep -sqx 0 "$group/cpu.rt_runtime_us" || no_realtime="$no_realtime $pid"
   done <"/proc/$pid/cgroup"
@@ -35,7 +35,7 @@ spaces=
 if [ -n "$pids" ]; then
   rows=$(ls -ln $links | awk '
     $NF ~ /^net:/ { split($(NF - 2), part, "/"); id = substr($NF, 6); sub(/]$/, "", id); print part[3], id }')
-  for pid in $pids; do # a link that is closed to this login: processes of one namespace share its files
+  for pid in $pids; do # the namespace link may be unreadable, but processes in one namespace share its files
     case $nl$rows$nl in *"$nl$pid "*) continue ;; esac
     [ ! "/proc/$pid/net/dev" -ef /proc/self/net/dev ] || rows=$rows$nl"$pid $NETNS_SELF"
   done

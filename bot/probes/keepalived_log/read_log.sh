@@ -2,7 +2,7 @@
 
 pids=$PLAN seen=
 date '+now %s %z'
-end() { # what else on this host noticed that it stood still, where that may explain something
+end() { # prints clock jumps and stalls logged by chronyd or the kernel, if they could explain an event, and exits
   case $seen in *"timer expired"* | *"Entering "*) ;; *) exit 0 ;; esac
   echo '-- others'
   if [ -d /run/systemd/journal ] && command -v journalctl >/dev/null; then
@@ -12,7 +12,7 @@ end() { # what else on this host noticed that it stood still, where that may exp
   fi | grep -E 'time jump|soft lockup|detected stall|clocksource .*unstable' | tail -n 50
   exit 0
 }
-# $1 says "ident" where others write to the same file; the first lines tell how far it reaches
+# $1 is "ident" for a log shared with other programs. The first lines show how far back the log goes.
 told() {
   awk -v own="$1" '
     NR < 3 { print "from " substr($0, 1, 48) }
@@ -37,7 +37,7 @@ done
 if [ -d /run/systemd/journal ] && command -v journalctl >/dev/null; then
   journal='journalctl -q --no-pager -o short-unix -n'
   lines=$($journal 4000 --since=-15min _COMM=keepalived + _COMM=keepalived_vrrp | told journal)
-  # everybody may read an own journal: that of process 1 shows whether this is the host's
+  # any user can read their own journal, so an entry of pid 1 proves access to the system journal
   if [ -n "$lines" ] || [ -n "$($journal 1 _PID=1)" ]; then
     echo "-- 0 journal"
     printf '%s\n' "$lines"

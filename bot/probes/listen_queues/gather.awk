@@ -19,16 +19,16 @@ function listen_queues(   i, k, id, word, before, again, four, six, made, open, 
     if (!(four + six)) continue
     ask("used " id " " PID[i] ":" four + six)
     if (i == OWN) { ask((never ? "peep " : "enter ") id " " PID[i]); continue }
-    # a queue that overflows in bursts may be empty just now, and its owner is looked up after this look alone
+    # a queue that overflows in bursts may be empty right now, and only this sample is used to look up owners
     if (!never && ++n <= LISTEN_QUEUES_MAX_WITH_DROPS) { ask("enter " id " " PID[i]); continue }
-    # who waits was made here, and is established or was reset: with fewer there is no queue worth a look
+    # queued connections are passive opens that are established or were reset, so these counters bound the queue
     path = net(i, "snmp"); made = counter(path, "Tcp", "PassiveOpens")
     open = counter(path, "Tcp", "CurrEstab"); reset = counter(path, "Tcp", "EstabResets")
     most = LISTEN_QUEUES_MAX_IGNORED + 1
     if (open != "" && reset != "") most = open + reset
     if (made != "" && made < most) most = made
     if (most <= LISTEN_QUEUES_MAX_IGNORED && never) continue
-    # with as many as that at one listener its queue may be as good as full, and where it once was, with one
+    # the queue length worth reporting: a single connection if the namespace has had drops
     k = never ? LISTEN_QUEUES_MAX_IGNORED + 1 : 1
     ask("wait" (four + reset > k ? "4" : "") (six + reset > k ? "6" : "") ":" k " " id " " PID[i])
   }

@@ -1,6 +1,6 @@
 # Measures how long connections have been waiting in an accept queue.
 
-waits() { # namespace, pid: for each port with a queue at the first look, who of that queue still waits, and since when
+waits() { # namespace, pid; for each port with a queue in the first sample, prints how many still wait and for how long
   # shellcheck disable=SC2154 # set by other parts of the program: nl
   case $nl$CARRY in *"${nl}queue $1 "*) ;; *) return 0 ;; esac
   open=$(awk '$1 == "Tcp:" { line = $10 } END { print line }' "/proc/$2/net/snmp" 2>/dev/null)
@@ -8,7 +8,7 @@ waits() { # namespace, pid: for each port with a queue at the first look, who of
   read -r now rest </proc/uptime
   printf '%s\n' "$CARRY" | while read -r word id port first since; do
     [ "$word $id" = "queue $1" ] || continue
-    # what nobody accepted has no inode yet, and has sent nothing since it was made
+    # a connection that was not accepted has no inode, and has sent nothing since the handshake
     # shellcheck disable=SC2154 # set by other parts of the program: enter
     $enter ss -tnei state established state close-wait "( sport = :$port )" 2>/dev/null </dev/null |
       awk -v port="$port" -v first="$first" -v since="$since" -v now="$now" '
@@ -16,7 +16,7 @@ waits() { # namespace, pid: for each port with a queue at the first look, who of
         /^[^ \t]/ { waits = 0 }
         / ino:0( |$)/ { waits = 1; all++ }
         waits && / cwnd:/ {
-          age = ago("lastsnd"); if (age > 3600000) age = ago("lastack") # old kernels do not set it behind SYN cookies
+          age = ago("lastsnd"); if (age > 3600000) age = ago("lastack") # old kernels omit it with SYN cookies
           if (age > longest) longest = age
           if (age >= (now - since) * 1000) left++
         }

@@ -3,10 +3,10 @@
 nl='
 '
 # `state listening`, not `-l`: the latter makes the kernel walk the table of connections, too
-look() { # how, namespace, pid
+look() { # mode, namespace, pid
   how=$1; shift
   enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
-  # -e tells whose a socket is, and costs more than all the rest
+  # -e shows the socket's owner, but costs more than everything else
   if [ "$how" = peep ] && rows=$($enter ss -HOtnm state listening 2>/dev/null); then
     case $nl$rows in *"$nl"[1-9]*) ;; *) printf 'in %s\n%s\n' "$1" "$rows"; return ;; esac
   fi

@@ -1,8 +1,8 @@
 # Functions that find non-empty accept queues in /proc/PID/net/tcp without entering the namespace.
 
-waits() { # table, how many; whether as many wait at one of the listeners
-  # They stand before the connections, and read takes one row at a time from the kernel, which would walk the machine's
-  # whole table for more. Half-open ones stand among them on kernels before 4.4.
+waits() { # table, threshold; succeeds if a listener has at least that many connections queued
+  # Listeners come first, and read fetches one row at a time, so the kernel need not walk the whole connection table.
+  # Before Linux 4.4, half-open connections are listed among the listeners.
   rows=0
   while read -r _ _ _ state queues rest; do
     case $state in
@@ -16,7 +16,7 @@ waits() { # table, how many; whether as many wait at one of the listeners
   return 1
 }
 # shellcheck disable=SC2154 # set by other parts of the program: nl
-heads() { # table, how many, ...: puts into $crowd the tables with a listener at which as many wait
+heads() { # table, threshold, ...; sets $crowd to the tables in which a listener's queue reaches the threshold
   crowd=' ' table= paths=
   for word in "$@"; do case $word in /*) paths="$paths $word" ;; esac; done
   set -f; IFS=$nl
@@ -25,7 +25,7 @@ heads() { # table, how many, ...: puts into $crowd the tables with a listener at
     # shellcheck disable=SC2086 # split into words on purpose
     case $line in
       "==> "*)
-        while [ -n "$table" ] && [ $# -gt 2 ] && [ "$1" != "$table" ]; do shift 2; done # tables that are gone
+        while [ -n "$table" ] && [ $# -gt 2 ] && [ "$1" != "$table" ]; do shift 2; done # skip tables that vanished
         [ "$1" != "$table" ] || { unset IFS; reached "$2" && crowd="$crowd$table "; IFS=$nl; }
         table=${line#==> } table=${table% <==} most=0 size=0 over= ;;
       *) size=$(( size + ${#line} + 1 )); [ -n "$over" ] || { IFS=' '; row $line; IFS=$nl; } ;;
@@ -33,14 +33,14 @@ heads() { # table, how many, ...: puts into $crowd the tables with a listener at
   done
   set +f; unset IFS
 }
-row() { # its words; without a sixth it was cut
+row() { # the fields of a row; with fewer than six it was truncated
   case $4${6:+.} in
     0A.) n=$(( 0x${5#*:} )); [ $n -le "$most" ] || most=$n ;;
     03. | st. | '' | *[!.]) ;;
     *) over=yes ;;
   esac
 }
-reached() { # how many; a table that was cut within its listeners, or among half-open ones, is read on
+reached() { # threshold; reads the rest of a table that was truncated before the end of its listeners
   [ "$most" -lt "$1" ] || return 0
   [ -z "$over" ] && [ "$size" -ge "$HEAD_BYTES" ] && waits "$table" "$1"
 }

@@ -16,7 +16,7 @@ for line in $PLAN; do
     fat) fat=yes ;;
   esac
 done
-# namespaces with more TCP sockets than the listeners that are known already; where none are known, with any
+# select the namespaces with more TCP sockets than known listeners, or with any sockets if no listeners are known
 known=
 case $CARRY in *looked*)
   known=yes tcp=
@@ -24,7 +24,7 @@ case $CARRY in *looked*)
 esac
 set +f; unset IFS
 [ -n "$now" ] || [ "$unwalked" != 0 ] || now=$(echo /proc/[0-9]*/fd)
-others() { # whose tables were left out
+others() { # prints the descriptor tables that were skipped
   for table in /proc/[0-9]*/fd; do case " $now " in *" $table "*) ;; *) printf ' %s' "$table" ;; esac; done
 }
 has_ss=; ! command -v ss >/dev/null || has_ss=yes
@@ -34,7 +34,7 @@ list() { # "" or "state listening", namespace and pid, ...; marks the rows of ss
     enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
     if [ -z "$has_ss" ]; then grep -sH '' "/proc/$2/net/tcp" "/proc/$2/net/tcp6"
     elif [ -z "$which" ]; then $enter ss -tane
-    else # an old ss knows no -H
+    else # old versions of ss lack -H
       { $enter ss -Htne $which 2>/dev/null || $enter ss -tne $which; } | while IFS= read -r row; do
         printf 'LISTEN %s\n' "$row"
       done
@@ -42,7 +42,7 @@ list() { # "" or "state listening", namespace and pid, ...; marks the rows of ss
     shift 2
   done
 }
-split_by() { # namespaces; puts those of $tcp that are among them into $near, the rest into $far
+split_by() { # namespaces; splits $tcp into $near (in these namespaces) and $far (the rest)
   near= far= among=" $1 "
   set -- $tcp
   while [ $# -ge 2 ]; do
@@ -56,7 +56,7 @@ fat() { # namespaces of the processes that hold many sockets
   [ -z "$links" ] || ls -ln $links 2>/dev/null | awk '
     match($NF, /[0-9]+/) { id = substr($NF, RSTART, RLENGTH); if (!(id in told)) { told[id] = 1; print id } }'
 }
-tables() { # of the namespaces that are among ("in") or not ("") those of the fat
+tables() { # "in" or ""; prints the non-TCP socket tables of the namespaces that are, or are not, in $among
   tables= how_among=$1
   set -- $NETNS
   while [ $# -ge 3 ]; do
@@ -70,8 +70,8 @@ tables() { # of the namespaces that are among ("in") or not ("") those of the fa
 }
 # without a directory, both would read the current one
 with_find() { [ $# = 0 ] || exec find "$@" -printf '%h %f -> %l\n'; } # GNU; half the cost
-with_ls() { [ $# = 0 ] || exec ls -ln "$@" /dev/null; } # of a single directory, it would not tell the name
-walk() { # how, directories; prints "pid inode descriptor" of every socket, and "tun" for every open tun or tap queue
+with_ls() { [ $# = 0 ] || exec ls -ln "$@" /dev/null; } # /dev/null makes ls print a header for a single directory
+walk() { # method, directories; prints "pid inode descriptor" for each socket, and "tun" for each open tun or tap queue
   "$@" 2>/dev/null | awk '
     /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); at = part[3]; next }
     $NF ~ /^socket:\[[0-9]+\]$/ {
@@ -103,7 +103,7 @@ result='
     n = split(ENVIRON["CARRY"], line, "\n")
     for (i = 1; i <= n; i++) { split(line[i], word); if (word[1] == "listens") state[word[3]] = "listen" }
   }'
-# The same as `walk` and `sum_up` where no state needs to be read: in one go, without a list of all sockets.
+# A single-pass version of `walk` and `sum_up`, for when socket states are not needed.
 count() { # directories
   with_find "$@" 2>/dev/null | awk -v shown="$MAX_SHOWN" "$result"'
     BEGIN { listening() }
@@ -123,9 +123,9 @@ count() { # directories
       tell()
     }'
 }
-# Sockets by holder and state. Rows that name a table are unforgeable; the path in a row of `unix` may pretend to be
-# anything, so what TCP says of an inode stands.
-sum_up() { # whether everything was listed; in a pipe
+# Counts sockets by owner and state. A socket path in the `unix` table can imitate any row, so the TCP tables take
+# precedence for an inode.
+sum_up() { # whether all tables were listed; reads stdin
   exec awk -v shown="$MAX_SHOWN" -v large="$LARGE" -v whole="$1" "$result"'
     BEGIN {
       split("established syn_sent syn_recv fin_wait_1 fin_wait_2 time_wait close", hex)
@@ -176,7 +176,7 @@ sum_up() { # whether everything was listed; in a pipe
       for (pid in apart) if (count[pid, "detached"] > large) print "apart", pid apart[pid]
     }'
 }
-closely() { # with the states of those sockets that may leak; puts the result into $found
+closely() { # counts with the states of the sockets that may be leaking; sets $found
   how=with_find
   sockets=$(walk $how $now)
   [ -n "$sockets" ] || { how=with_ls; sockets=$(walk $how $now); }
@@ -195,12 +195,12 @@ closely() { # with the states of those sockets that may leak; puts the result in
   [ "$among" = "  " ] || rows=$rows$nl$(tables in)
   found=$(printf '%s\n' "$sockets" - "$rows" | sum_up "")
   again=
-  # a listener without an owner, or sockets that are in no table: whose they are takes a look at everybody
+  # finding the owner of an unowned listener, or of sockets that are in no table, requires scanning every process
   case $found in *"lost 0$nl"*) everybody=$adrift ;; *) everybody=yes ;; esac
   # shellcheck disable=SC2046 # split into words on purpose
   [ -z "$everybody" ] || [ "$unwalked" = 0 ] || { sockets=$sockets$nl$(walk $how $(others)); unwalked=0 again=yes; }
-  # What is in no list of its own namespace is detached, or belongs to another one. The kernel counts how many TCP
-  # sockets are in no list at all: only when it has fewer are the lists of all others read.
+  # A socket missing from its namespace's tables is detached or belongs to another namespace. The other namespaces are
+  # read only if the kernel's count of detached TCP sockets is too low to explain the missing ones.
   whole=
   detached=${found#detached }; detached=${detached%%"$nl"*}
   if [ "$detached" != 0 ] && [ -z "$adrift" ]; then
@@ -220,24 +220,24 @@ case $CARRY in *queued*) queued=yes calm= ;; esac
 [ -z "$fat" ] || calm=
 [ -z "$calm" ] || found=$(count $now)
 case $found in
-  *"${nl}total 0"*) calm= ;; # so says another find than GNU's, too
+  *"${nl}total 0"*) calm= ;; # also the result of a non-GNU find
   *"${nl}lost 0$nl"*) ;;
   *) [ "$unwalked" = 0 ] || calm= ;;
 esac
 [ -n "$calm" ] || closely
-# what tells sockets whose connection ended from others that are in no table
+# the data that distinguishes closed connections from other sockets that are in no table
 case $found in *"detached 0$nl"*) ended= ;; *) ended="spare $spare$ended$nl" ;; esac
 printf 'unwalked %s\n%s%s%s\n\n' "$unwalked" "${closed:+$closed$nl}" "$ended" "$found"
 # `listen_queues` reads the configuration of these servers in its last sample
 case $CARRY in *"drops "* | *"waiting "*) printf '%s\n' "$found" | awk '$1 == "owner" && n++ < 500' >&4 ;; esac
-# who could accept from a queue that is nearly full
+# the processes that could accept from a nearly full queue
 [ -z "$queued" ] || printf '%s\n' "$sockets" | awk '
   BEGIN { n = split(ENVIRON["CARRY"], line, "\n")
     for (i = 1; i <= n; i++) { split(line[i], word); if (word[1] == "queued") queued[word[3]] = 1 } }
   NF == 3 && $2 in queued && m++ < 64 { print "accepts", $2, $1 }' >&4
-# What `left_open` looks for at the end of the visit: of processes with many sockets whose connection ended, those that
-# have waited longest. In CLOSE_WAIT, the peer's last packet closed its side. Of those in no table, the lowest
-# descriptors count: a process reuses the lowest that is free, so a leak gathers there.
+# Selects the oldest closed sockets of processes that have many, for `left_open` to recheck at the end of the visit.
+# In CLOSE_WAIT, the age is that of the peer's last packet. For sockets in no table, the lowest descriptors are used:
+# a process reuses the lowest free descriptor, so leaked ones accumulate there.
 suspects() {
   printf '%s\n' "$found" - "$sockets" -
   [ -n "$has_ss" ] || printf '%s\n' "$rows"

@@ -4,7 +4,7 @@
 
 function socket_fds(   i, k, n, pid, size, told, path, now, fat, left, word, inuse, alloc, closed, some) {
   processes()
-  # processes that this login may not look into; kernel threads (PF_KTHREAD) have nothing open
+  # processes that this user may not inspect; kernel threads (PF_KTHREAD) have no descriptors
   n = split(ENVIRON["NETNS_CLOSED"], closed)
   for (i = k = 0; i < n; ) if ((pid = closed[++i]) in AFTER && split(AFTER[pid], word) && !(int(word[7] / 2097152) % 2))
     if (++k <= 3) some = some " " pid

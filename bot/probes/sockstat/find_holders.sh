@@ -12,11 +12,11 @@ held=$(
     $1 == "in" { id = $2; next }
     $1 == "barred" { print; next }
     broken != "" { $0 = broken $0; broken = "" }
-    /users:\(\(/ && !/,pid=[0-9]+,fd=/ { broken = $0 " "; next } # a line break in the name of the process
+    /users:\(\(/ && !/,pid=[0-9]+,fd=/ { broken = $0 " "; next } # the process name contains a newline
     /^[A-Z]/ && $1 != "State" {
       state = $1; pid = 0; row = $0
       if (sub(/^.*,pid=/, "", row)) pid = row + 0
-      else if (/ ino:[1-9]/) pid = -1 # somebody has it open whom this login cannot see
+      else if (/ ino:[1-9]/) pid = -1 # the owner is not visible to this user
       key = id " " pid; sockets[key]++
       if (state == "CLOSE-WAIT") waiting[key]++
     }

@@ -12,7 +12,7 @@ function tracked_flows(   i, path, at, size, hint, short, long, line, rows, n, m
     path = net(i, "snmp")
     hint += tracked_flows_unheard(ID[i], counter(path, "Udp", "OutDatagrams") + 0,
       counter(path, "Udp", "InDatagrams") + 0, before, answers)
-    # for others, the host itself tells them that it could not deliver
+    # for forwarded traffic, the sign is the host's own ICMP unreachable messages
     if (i == OWN)
       hint += tracked_flows_unheard("lost", counter(path, "Icmp", "OutDestUnreachs") + 0, 0, before, answers)
   }
@@ -28,7 +28,7 @@ function tracked_flows(   i, path, at, size, hint, short, long, line, rows, n, m
   if (rows == TRACKED_FLOWS_MAX_ROWS) say("cut")
   tracked_flows_tell(hint, n, mute, idle, who)
 }
-function tracked_flows_unheard(id, sent, heard, before, answers) { # somebody sent during the visit, and nobody answered
+function tracked_flows_unheard(id, sent, heard, before, answers) { # datagrams were sent, but none received
   if (SAMPLE > 1) return sent > before[id] + 0 && heard == answers[id] + 0
   if (sent) carry("datagrams " id " " sent " " heard)
   return 0

@@ -11,7 +11,7 @@ function tracked_flows_row(line, short, long, hint, n, mute, idle, who,   i, k, 
     else if (word[i] ~ /^zone=[1-9]/) return
   }
   if (k != 8) return
-  # not translated: worth a look where nobody answers one address
+  # a flow without NAT only matters if it is unicast and unanswered
   if (part[5] == part[2] && part[7] == part[4] && (!hint || !quiet || part[2] ~ /^(127|22[4-9]|23[0-9]|255)\./)) return
   age = (quiet ? short : long) - word[5]
   if (age > TRACKED_FLOWS_MAX_IDLE) return

@@ -22,7 +22,7 @@ case $PLAN in list*)
   PLAN=$(printf '%s\n' "$found" | awk '$1 == "flow" { print $3, $4 }') ;;
 esac
 ! has conntrack || echo command
-# whether every rule that could translate a flow is read below
+# whether the commands below cover every NAT rule that could apply
 find_savers ip
 { grep -qs '^nat$' /proc/net/ip_tables_names && [ -z "$legacy" ]; } ||
   { loaded nf_tables && ! has nft; } || [ -e /proc/net/ip_vs ] || echo 'all rules'
@@ -35,7 +35,7 @@ find_savers ip
   BEGIN { n = split(plan, word); for (i = 1; i < n; i += 2) { port[word[i]]; address[word[i + 1]] } }
   function tell() { if (++told > most) { print "rules cut"; exit } print "rule " substr($0, 1, 600) }
   $0 == "unread" { print "rules cut"; exit }
-  /REDIRECT|redirect|NETMAP|\.[0-9]+-[0-9]+\./ { tell(); next } # of the host itself, or of a range
+  /REDIRECT|redirect|NETMAP|\.[0-9]+-[0-9]+\./ { tell(); next } # NAT to the host itself, or to a range
   {
     for (a in address) if (index($0, a)) { tell(); next }
     if (/udp/) for (p in port) if (index($0, p)) { tell(); next }

@@ -50,7 +50,7 @@ find_owners() { # inodes
 queues=$(watch_queues) || exit
 crowded=$(printf '%s\n' "$CARRY" | while read -r word inode; do [ "$word" != unix-crowded ] || echo "$inode"; done)
 while read -r id pid inode looks lowest peak path; do
-  # Reading a limit loads the module unix_diag, so it is not done for the odd connection on its way to be accepted.
+  # Reading a limit loads unix_diag, so it is skipped for a connection that is only queued briefly.
   [ "${peak:-0}" -ge "$MIN_WAITING" ] || continue
   limit=$(read_limit "$id" "$pid" "$inode")
   printf 'queue %s %s %s %s %s %s %s\n' "$id" "$inode" "${limit:-0}" "$looks" "$lowest" "$peak" "$path"
