@@ -113,8 +113,8 @@ def name_owner(space: Namespace, snapshot: Snapshot) -> str:
     facts = snapshot.facts("netns")
     known = facts.namespaces.values() if isinstance(facts, NetnsFacts) else ()
     short = _shorten_label(space)
-    twins = [other for other in known if other.id != space.id and _shorten_label(other) == short]
-    return space.label if twins else short
+    same_label = [other for other in known if other.id != space.id and _shorten_label(other) == short]
+    return space.label if same_label else short
 
 
 def _shorten_label(space: Namespace) -> str:

@@ -16,7 +16,7 @@ from bot.actions._common import NamespaceParams, describe_place, enter_namespace
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import Argv, HostCheck, Plan, Undo
 from bot.core.change.guide import Guide, Target
-from bot.core.hosts.expected import normalise_ipvs as meant
+from bot.core.hosts.expected import normalise_ipvs
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.endpoints import EndpointsFacts
@@ -139,7 +139,7 @@ def _find_server(facts: IpvsFacts, space: Namespace, params: IpvsPrune) -> RealS
 
 def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str:
     try:
-        expected = meant(snapshot.expect.get("ipvs", {})).get(server.service, ())
+        expected = normalise_ipvs(snapshot.expect.get("ipvs", {})).get(server.service, ())
     except ValueError as error:
         return f"the value of expect in the inventory is not valid: {error}"
     here, service = server.address, server.service
@@ -189,19 +189,19 @@ def _build_plan(server: RealServer, space: Namespace, table: Table) -> Plan:
     remove, put_in = ipvsadm("-d"), ipvsadm("-a", flag, "-w", weight)
     # With inhibit_on_failure, keepalived adds a deleted server again with weight 0 as soon as its check fails.
     only_drain = server.established > 0 or (server.inhibit_on_failure and server.weight > 0)
-    keeper, periods = _choose_watch(server, table.owner, only_drain=only_drain)
+    watcher, periods = _choose_watch(server, table.owner, only_drain=only_drain)
     watch = (script(WATCH_ABSENCE, str(SYNC_SECONDS)),) * periods
-    patience = SHORT_DRAIN_SECONDS if periods > 1 else DRAIN_SECONDS
-    wait = script(WAIT_FOR_DRAIN, str(patience))
+    drain_seconds = SHORT_DRAIN_SECONDS if periods > 1 else DRAIN_SECONDS
+    wait = script(WAIT_FOR_DRAIN, str(drain_seconds))
     after = f"{flag} -w 0 0 0, others yes" if only_drain else "absent, others yes"
     before = (drain,) if only_drain else (wait, remove) if server.weight == 0 else (drain, wait, remove)
     words = {
         drain: f"Sets the weight of {server.address} to 0, so it gets no new connections.",
-        wait: f"Waits up to {patience} seconds for its connections to end, and rolls back if they do not.",
+        wait: f"Waits up to {drain_seconds} seconds for its connections to end, and rolls back if they do not.",
         remove: "Deletes it from the IPVS table.",
     }
     watched = (
-        f"Watches for {SYNC_SECONDS} seconds, and fails if {keeper} puts it back into service.",
+        f"Watches for {SYNC_SECONDS} seconds, and fails if {watcher} puts it back into service.",
         f"Watches for another {SYNC_SECONDS} seconds.",
     )
     comes_back, keep = _describe_persistence(server, table)
@@ -228,7 +228,7 @@ def _build_plan(server: RealServer, space: Namespace, table: Table) -> Plan:
         not_fixed="; ".join([*stays, comes_back]),
         keep=keep,
         rests=UNCHANGED_SECONDS,
-        takes=patience * (wait in before) + SYNC_SECONDS * periods,
+        takes=drain_seconds * (wait in before) + SYNC_SECONDS * periods,
         undo=_describe_undo(server, space, only_drain=only_drain),
     )
 

@@ -80,12 +80,12 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
 
 
 def _reason_to_refuse(process: ProcessSockets, units: UnitsFacts, snapshot: Snapshot) -> str:
-    way = read_way_in(snapshot)
-    if why := reason_to_keep_process(process.pid, process.process, way):
+    ssh_connection = read_way_in(snapshot)
+    if why := reason_to_keep_process(process.pid, process.process, ssh_connection):
         return why
     if not process.unit:
         return ""
-    instead = reason_to_keep_service(process.unit, units, way)
+    instead = reason_to_keep_service(process.unit, units, ssh_connection)
     if process.survives_restart and not instead:
         return ""
     return f"{process.process} belongs to {process.unit}: {instead or 'restart that service instead'}"

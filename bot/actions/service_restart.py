@@ -62,8 +62,8 @@ def _fit_to_service(restart: Plan, unit: Unit) -> Plan | Refused:
     if not unit.starts_unchecked:
         return restart
     watch = ("sh", "-c", WATCH_SERVICE, "sh", unit.name, str(WATCH_SECONDS))
-    told = (*map(" ".join, restart.steps), f"Checks that it stays up for {WATCH_SECONDS} s.")
-    return restart.model_copy(update={"steps": (*restart.steps, watch), "told": told, "takes": WATCH_SECONDS})
+    descriptions = (*map(" ".join, restart.steps), f"Checks that it stays up for {WATCH_SECONDS} s.")
+    return restart.model_copy(update={"steps": (*restart.steps, watch), "told": descriptions, "takes": WATCH_SECONDS})
 
 
 def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> Plan | Refused:

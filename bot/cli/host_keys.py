@@ -39,20 +39,20 @@ def confirm_host_keys(
     todo = first_day.list_hosts_without_key(setup, listed)
     while todo:
         trusting = first_day.trust_keys(listed, confirmed)
-        with show_hosts_done("reading host keys") as tell:
+        with show_hosts_done("reading host keys") as on_progress:
             found = run_coroutine(
-                lambda: first_day.read_host_keys(setup.settings, trusting, todo, tell)  # noqa: B023 - it runs at once
+                lambda: first_day.read_host_keys(setup.settings, trusting, todo, on_progress)  # noqa: B023 - it runs at once
             )
         shown = {name: key for name, key in found.items() if isinstance(key, ShownKey)}
         failed |= {name: result for name, result in found.items() if isinstance(result, HostFailure)}
         fresh = {name: key for name, key in shown.items() if not key.known_in}
         for file in dict.fromkeys(key.known_in for key in shown.values() if key.known_in):
-            _tell_keys([key for key in shown.values() if key.known_in == file], f"as in {file}")
+            _print_keys([key for key in shown.values() if key.known_in == file], f"as in {file}")
         as_seen = {name for name, key in fresh.items() if seen.confirm(key.names, key.fingerprint)}
         accepted = set(fresh) if accept_all else set(as_seen)
-        _tell_keys([key for name, key in fresh.items() if name in as_seen], f"as in {fingerprints}")
-        _tell_keys([key for name, key in fresh.items() if name in accepted - as_seen], "accepted unseen")
-        _tell_doubts(fingerprints, seen, fresh, as_seen)
+        _print_keys([key for name, key in fresh.items() if name in as_seen], f"as in {fingerprints}")
+        _print_keys([key for name, key in fresh.items() if name in accepted - as_seen], "accepted unseen")
+        _print_unverified(fingerprints, seen, fresh, as_seen)
         if len({key.fingerprint for key in fresh.values()}) < len(fresh):
             terminal.print_note("Some hosts have the same key. They are copies: root of one can pose as the others.")
         if unseen := {name: key for name, key in fresh.items() if name not in accepted}:
@@ -65,7 +65,7 @@ def confirm_host_keys(
         todo = [listed.hosts[name] for name in behind]
         for name in behind:
             del failed[name]
-    _tell_failures(failed)
+    _print_failures(failed)
     return confirmed, {*failed, *refused}
 
 
@@ -101,7 +101,7 @@ def _ask_keys(dialogue: Dialogue, listed: Inventory, unseen: Mapping[str, "Shown
     return dialogue.answer(None, "Are these the keys of the hosts?", hints, option, read)
 
 
-def _tell_keys(keys: Sequence["ShownKey"], why: str) -> None:
+def _print_keys(keys: Sequence["ShownKey"], why: str) -> None:
     """Tell which keys are trusted without a question."""
     if keys:
         names = format_first_names([key.host for key in keys], SHOWN)
@@ -109,7 +109,7 @@ def _tell_keys(keys: Sequence["ShownKey"], why: str) -> None:
         terminal.stdout().print(line)
 
 
-def _tell_doubts(
+def _print_unverified(
     file: Path | None, seen: "SeenFingerprints", fresh: Mapping[str, "ShownKey"], as_seen: set[str]
 ) -> None:
     """Tell what a file with fingerprints could not check, and which hosts show the key of another."""
@@ -123,7 +123,7 @@ def _tell_doubts(
             terminal.print_error(f"{name} shows the key that {file} has for {format_first_names(owners)}")
 
 
-def _tell_failures(failed: Mapping[str, HostFailure]) -> None:
+def _print_failures(failed: Mapping[str, HostFailure]) -> None:
     """Tell why hosts could not be read: once for all with the same cause and remedy."""
     alike: dict[tuple[str, str], list[str]] = {}
     for name, failure in failed.items():

@@ -192,12 +192,12 @@ class Table(RichTable):
         """A row as `name`, and below it `heading: value · heading: value`. Empty values are left out."""
         first, *rest = map(_to_text, cells)
         first.stylize("bold")
-        told = Text(" · ", style="dim").join(
+        joined = Text(" · ", style="dim").join(
             Text.assemble((f"{column.header}: " if column.header else "", "dim"), Text(", ").join(cell.split()))
             for column, cell in zip(self.columns[1:], rest, strict=True)
             if cell.plain.strip()
         )
-        return Group(first, indent_lines(told))
+        return Group(first, indent_lines(joined))
 
 
 def _fit(widths: Sequence[int], room: int) -> bool:

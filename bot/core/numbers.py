@@ -18,7 +18,7 @@ def format_rate(rate: float) -> str:
     return f"{format_number(rate * size)}/{name}"
 
 
-_SPOKEN = (1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8, 9, 10)
+_ROUND_STEPS = (1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8, 9, 10)
 _EXACT, _THOUSAND = 20, 1_000
 
 
@@ -30,6 +30,6 @@ def round_as_spoken(number: float) -> str:
     if size < 1:
         return "less than 1"
     power = 10 ** int(math.log10(size))
-    steps = _SPOKEN if size < _THOUSAND else [tenths / 10 for tenths in range(10, 101)]
+    steps = _ROUND_STEPS if size < _THOUSAND else [tenths / 10 for tenths in range(10, 101)]
     near = round(math.copysign(min(steps, key=lambda step: abs(step * power - size)) * power, number))
     return f"{near:,}" if near == number else f"about {near:,}"

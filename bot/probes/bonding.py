@@ -99,7 +99,9 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> BondingFacts:
     require_evidence(seen, "netns")
     labels = label_namespaces(seen)
     before = {
-        (one.netns, one.name, leg.name): leg for one in _parse_bonds(readings[0].text, labels) for leg in one.legs
+        (one.netns, one.name, member.name): member
+        for one in _parse_bonds(readings[0].text, labels)
+        for member in one.legs
     }
     bonds = _parse_bonds(readings[-1].text, labels)
     return BondingFacts(bonds=[_compare_bond(one, before) for one in bonds])
@@ -108,14 +110,14 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> BondingFacts:
 def _compare_bond(one: Bond, before: Mapping[tuple[str, str, str], BondLeg]) -> Bond:
     """Compare each port with the first reading: its failures are counted, and LACP needs a moment to agree."""
     legs = []
-    for leg in one.legs:
-        was = before.get((one.netns, one.name, leg.name), leg)
+    for member in one.legs:
+        was = before.get((one.netns, one.name, member.name), member)
         update = {
-            "failed_now": max(0, leg.failures - was.failures),
-            "out_of_step": leg.out_of_step and was.out_of_step,
+            "failed_now": max(0, member.failures - was.failures),
+            "out_of_step": member.out_of_step and was.out_of_step,
         }
-        legs.append(leg.model_copy(update=update))
-    waiting = [leg.name for leg in legs if leg.up and leg.out_of_step and leg.name not in one.apart]
+        legs.append(member.model_copy(update=update))
+    waiting = [member.name for member in legs if member.up and member.out_of_step and member.name not in one.apart]
     return one.model_copy(update={"legs": legs, "out_of_step": waiting})
 
 
@@ -157,7 +159,7 @@ def parse_bond(lines: Sequence[str], *, name: str, netns: str = "", label: str =
     if mode is None or "MII Status" not in head:
         raise ParseError(f"{sanitize_text(name, 40)}: no bonding mode and state in {lines[0][:40] if lines else ''!r}")
     lacp = "802.3ad" in mode
-    legs = [_parse_leg(row, lacp=lacp) for row in rows]
+    legs = [_parse_member(row, lacp=lacp) for row in rows]
     active = _parse_optional_number(head.get("Aggregator ID"))
     partner = head.get("Partner Mac Address", "") if lacp else ""
     return Bond(
@@ -172,18 +174,22 @@ def parse_bond(lines: Sequence[str], *, name: str, netns: str = "", label: str =
         partner=sanitize_text(partner, 40),
         partner_missing=partner == _ZEROS,
         legs=legs,
-        down=[leg.name for leg in legs if not leg.up],
-        apart=[leg.name for leg in legs if lacp and active is not None and leg.up and leg.aggregator != active],
+        down=[member.name for member in legs if not member.up],
+        apart=[
+            member.name for member in legs if lacp and active is not None and member.up and member.aggregator != active
+        ],
         out_of_step=[],
     )
 
 
-def _parse_leg(row: Mapping[str, str], *, lacp: bool) -> BondLeg:
+def _parse_member(row: Mapping[str, str], *, lacp: bool) -> BondLeg:
     if "MII Status" not in row:
         raise ParseError(f"no MII Status of {row.get('Slave Interface', '')[:40]!r}")
     churned = "churned" in (row.get("Actor Churn State"), row.get("Partner Churn State"))
-    told = [_parse_optional_number(row.get(f"details {side} lacp pdu port state")) for side in ("actor", "partner")]
-    states = [state for state in told if state is not None]
+    port_states = [
+        _parse_optional_number(row.get(f"details {side} lacp pdu port state")) for side in ("actor", "partner")
+    ]
+    states = [state for state in port_states if state is not None]
     return BondLeg(
         name=sanitize_text(row["Slave Interface"], 40),
         up=row["MII Status"] == "up",

@@ -87,10 +87,10 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> CertificatesFacts:
     for port, local in list(locals_.items())[:MOST]:
         kind, text = answers.get(port, ("unasked", ""))
         if kind == "certificate":
-            told = read_certificate(text, now)
+            certificate = read_certificate(text, now)
         else:
-            told = {"state": kind, "unread": _WHY.get(kind, _NO_TOOL if lacks else _NOT_ASKED)}
-        found.append(TlsListener.model_validate({**_NOTHING, **told, "local": local}))
+            certificate = {"state": kind, "unread": _WHY.get(kind, _NO_TOOL if lacks else _NOT_ASKED)}
+        found.append(TlsListener.model_validate({**_NOTHING, **certificate, "local": local}))
     return CertificatesFacts(listeners=found)
 
 

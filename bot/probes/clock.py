@@ -65,13 +65,13 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> ClockFacts:
     clocksource = sanitize_text(head.removeprefix("clocksource ").strip(), 40)
     reader = {"chrony": chrony, "ntp": ntp, "timesyncd": timesyncd}.get(daemon)
     if reader is not None:
-        told = reader(rest.splitlines())
+        reported = reader(rest.splitlines())
     elif daemon == "none":
-        told = {"synchronized": None, "offset": None, "stratum": None, "source": "", "leap": ""}
+        reported = {"synchronized": None, "offset": None, "stratum": None, "source": "", "leap": ""}
     else:
         raise ParseError(f"expected the time daemon, got {said[:60]!r}")
     return ClockFacts(
-        daemon="" if daemon == "none" else daemon, ahead=ahead, within=within, clocksource=clocksource, **told
+        daemon="" if daemon == "none" else daemon, ahead=ahead, within=within, clocksource=clocksource, **reported
     )
 
 
@@ -138,9 +138,9 @@ def timesyncd(lines: Sequence[str]) -> dict[str, object]:
     Before systemd 239 there is only `timedatectl`, which tells nothing of server and offset. Raises ParseError.
     """
     fields = _parse_fields(lines)
-    told = fields.get("System clock synchronized", fields.get("NTP synchronized"))
-    if told in ("yes", "no"):
-        return {"synchronized": told == "yes", "offset": None, "stratum": None, "source": "", "leap": ""}
+    reported = fields.get("System clock synchronized", fields.get("NTP synchronized"))
+    if reported in ("yes", "no"):
+        return {"synchronized": reported == "yes", "offset": None, "stratum": None, "source": "", "leap": ""}
     if "Server" not in fields:
         raise ParseError(f"expected the state of timesyncd, got {' '.join(lines)[:60]!r}")
     synchronized = "synchronized" in lines or "Offset" in fields

@@ -111,12 +111,12 @@ def _list_endpoints(endpoints: Iterable[Mapping[str, Any]], port: int) -> Iterat
 
 def _list_service_hosts(spec: Mapping[str, Any], status: Mapping[str, Any]) -> list[str]:
     balancers = (status.get("loadBalancer") or {}).get("ingress") or ()
-    told = [
+    addresses = [
         *(spec.get("clusterIPs") or [spec.get("clusterIP")]),
         *(spec.get("externalIPs") or ()),
         *(balancer.get("ip") for balancer in balancers),
     ]
-    return [host for host in map(_format_host, told) if host]
+    return [host for host in map(_format_host, addresses) if host]
 
 
 def _format_host(address: Any) -> str:

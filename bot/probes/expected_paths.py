@@ -68,13 +68,13 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> ExpectedPathsFacts:
     reading = readings[-1]
     if reading.text.strip() == "unasked":
         raise NotApplicable("no paths were to be tried")
-    before, *told = _PATH.split(reading.text)
-    if before.strip() or not told:
+    before, *sections = _PATH.split(reading.text)
+    if before.strip() or not sections:
         raise ParseError(f"expected the attempts for each path, got {reading.text[:60]!r}")
     return ExpectedPathsFacts(
         paths=[
             _parse_path(sanitize_text(to, 300), replace(reading, text=text), seen)
-            for to, text in zip(told[::2], told[1::2], strict=True)
+            for to, text in zip(sections[::2], sections[1::2], strict=True)
         ]
     )
 

@@ -102,7 +102,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FlowFilterFacts:
                 raise NoEvidence(f"the rules of {sanitize_text(failed, 40)} cannot be read")
             raise ParseError(f"expected a rule of the packet filter, got {line[:60]!r}")
         count, tool, table, chain, hooks, rule = found.groups()
-        if named is None or (_is_on_way(hooks.split(), named) and _may_mean(rule, named)):
+        if named is None or (_is_on_path(hooks.split(), named) and _may_mean(rule, named)):
             denials.append(
                 FlowDenial(
                     tool=tool,
@@ -129,11 +129,11 @@ def compare_looks(before: FlowFilterFacts, after: FlowFilterFacts, sent: int) ->
 
 def _number_rules(rules: Iterable[FlowDenial]) -> Iterable[tuple[tuple[object, ...], FlowDenial]]:
     """Each rule with a key. A chain may have the same rule twice."""
-    twins: Counter[tuple[str, ...]] = Counter()
+    duplicates: Counter[tuple[str, ...]] = Counter()
     for rule in rules:
         key = (rule.tool, rule.table, rule.chain, rule.rule)
-        twins[key] += 1
-        yield (*key, twins[key]), rule
+        duplicates[key] += 1
+        yield (*key, duplicates[key]), rule
 
 
 def _name_parts(seen: JoinedFacts) -> _Named | None:
@@ -146,10 +146,10 @@ def _name_parts(seen: JoinedFacts) -> _Named | None:
         route.to, route.source or route.forth.source, *(server.address for server in route.servers),
         *(address for flow in flows for address in (flow.source, flow.server, flow.client)),
     }  # fmt: skip
-    ways = [way for way in (route.forth, route.back) if way]
+    routes = [direction for direction in (route.forth, route.back) if direction]
     # where the address is translated, the route is that of another one
     moved = any(flow.server != route.to for flow in flows)
-    cards = set[str]() if moved else {route.card, *(way.interface for way in ways)}
+    cards = set[str]() if moved else {route.card, *(direction.interface for direction in routes)}
     ends = not route.source or route.forth.outcome == "local"
     hooks = {"input", "output"} if ends else {"forward"}
     return _Named(
@@ -161,7 +161,7 @@ def _name_parts(seen: JoinedFacts) -> _Named | None:
     )
 
 
-def _is_on_way(hooks: Sequence[str], named: _Named) -> bool:
+def _is_on_path(hooks: Sequence[str], named: _Named) -> bool:
     return not hooks or any(hook in named.hooks or hook.endswith("routing") for hook in hooks)
 
 

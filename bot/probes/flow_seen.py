@@ -96,7 +96,7 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowSeenFacts:
             case "listen":
                 listeners.append(_parse_listener(rest))
             case "tracked":
-                tracked.append(_parse_tracked(rest, patience=table[2]))
+                tracked.append(_parse_tracked(rest, timeout=table[2]))
             case "balanced":
                 tracked.append(_parse_balanced(rest.split()))
             case "table":
@@ -139,8 +139,8 @@ def _parse_listener(line: str) -> FlowListener:
     )
 
 
-def _parse_tracked(line: str, patience: int) -> TrackedFlow:
-    """`patience` is how long the kernel remembers a UDP flow without an answer."""
+def _parse_tracked(line: str, timeout: int) -> TrackedFlow:
+    """`timeout` is the conntrack timeout of an unreplied UDP flow."""
     match _TUPLES.findall(line):
         case [(source, _, source_port), (server, client, port)]:
             state, left = _STATE.search(line.partition("src=")[0]), _LEFT.search(line)
@@ -153,7 +153,7 @@ def _parse_tracked(line: str, patience: int) -> TrackedFlow:
                 server=require_address(server),
                 server_port=int(port),
                 client=require_address(client),
-                idle=max(0, patience - int(left[1])) if left and not answered else 0,
+                idle=max(0, timeout - int(left[1])) if left and not answered else 0,
             )
     raise ParseError(f"expected a tracked flow, got {line[:60]!r}")
 

@@ -122,8 +122,8 @@ def _build_router(inode: str, lines: Sequence[str], machine: _Machine) -> Router
     others.pop("host", None)  # whatever is the host's own gateway, nobody is behind it
     every = forwards["4", "all"]
     closed = [name for (family, name), on in forwards.items() if family == "4" and every and not on]
-    ways = [route.gateway for table in others.values() for route in (*table.default4, *table.default6)]
-    needed = {held[gateway] for gateway in ways if gateway in held}
+    gateways = [route.gateway for table in others.values() for route in (*table.default4, *table.default6)]
+    needed = {held[gateway] for gateway in gateways if gateway in held}
     if inode in machine.tables:
         needed |= {route.interface for route in machine.tables[inode].default4}
     if label == "host":

@@ -212,7 +212,7 @@ def _parse_interfaces(text: str) -> Mapping[str, _Interface]:
 def _build_interface(name: str, first: _Files, last: _Files) -> _Interface:
     files, later = first.files, last.files
     flags = _parse_hexadecimal(files["flags"])
-    told = {**later, **files}  # recordings of 0.1.0 have driver and master in the last reading
+    merged = {**later, **files}  # recordings of 0.1.0 have driver and master in the last reading
     queues = [path for path in files if path.startswith("queues/tx-")]
     timeouts, then = _sum_timeouts(later), _sum_timeouts(files)
     changes = _parse_if_present(later, "carrier_changes")
@@ -222,10 +222,10 @@ def _build_interface(name: str, first: _Files, last: _Files) -> _Interface:
     link = Link(
         name=sanitize_text(name, 40),
         index=parse_number(files["IFINDEX"]),
-        physical="device/driver" in told or "speed" in files or bool(queues),
-        driver=sanitize_text(told.get("device/driver", ""), 40),
+        physical="device/driver" in merged or "speed" in files or bool(queues),
+        driver=sanitize_text(merged.get("device/driver", ""), 40),
         kind=sanitize_text(files.get("DEVTYPE", ""), 40),
-        master=sanitize_text(told.get("master", ""), 40),
+        master=sanitize_text(merged.get("master", ""), 40),
         admin_up=bool(flags & _UP),
         operstate=sanitize_text(files["operstate"], 40),
         carrier=None if carrier is None else carrier == "1",

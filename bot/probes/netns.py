@@ -85,7 +85,7 @@ _POD_DIRECTORY = re.compile(r"([a-z0-9-]{1,63})_([a-z0-9.-]{1,253})_([0-9a-f-]{3
 _MOUNTS = "/proc/self/mountinfo:"
 _OWN = ("/proc/self/status:", _MOUNTS)
 _NSFS = re.compile(r"\d+ \d+ \S+ net:\[(\d{1,20})\] ")
-_VEIL = re.compile(r"\d+ \d+ \S+ \S+ /proc/(\d{1,10}) ")
+_MOUNT_OVER_PID = re.compile(r"\d+ \d+ \S+ \S+ /proc/(\d{1,10}) ")
 _HIDEPID = re.compile(r"\d+ \d+ \S+ \S+ /proc .*[ ,]hidepid=(\w{1,20})")
 _CAP_SYS_PTRACE = 1 << 19
 
@@ -107,12 +107,12 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> NetnsFacts:
     lines, _, logs = body.partition("\n\n") if "\n\n" in body else (body.strip("\n"), "", "")
     rows = lines.strip("\n").splitlines()
     ours = [row for row in rows if row.startswith(_OWN)]
-    veils = list(_find_hidden_processes(ours))
-    unseen += veils
+    hidden_pids = list(_find_hidden_processes(ours))
+    unseen += hidden_pids
     pinned = {mount[1] for row in ours if (mount := _NSFS.match(row.removeprefix(_MOUNTS)))}
     stats, groups, mounts = _parse_process_files(row for row in rows if not row.startswith(_OWN))
-    mute, _, blank = unread.removeprefix("unread").partition(" hidden ")
-    hidden = [pid for pid in map(parse_number, mute.split()) if pid in stats and not _is_ending(stats[pid][1])]
+    unreadable, _, blank = unread.removeprefix("unread").partition(" hidden ")
+    hidden = [pid for pid in map(parse_number, unreadable.split()) if pid in stats and not _is_ending(stats[pid][1])]
     hidden += map(parse_number, blank.split())
     if hidden:
         unseen.append(f"the network namespace of {len(hidden)} process(es) cannot be read (pid {hidden[0]}): {DENIED}")
@@ -153,7 +153,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> NetnsFacts:
         namespaces=found,
         pinned=[] if nameless else sorted(pinned - found.keys()),
         nameless=sorted(nameless & found.keys()),
-        hidden=veils,
+        hidden=hidden_pids,
         unseen=unseen,
     )
 
@@ -200,8 +200,8 @@ def _find_hidden_processes(lines: Sequence[str]) -> Iterator[str]:
         if file == "/proc/self/status":
             found = re.fullmatch(r"CapEff:\s*([0-9a-f]{1,16})", text)
             powers = int(found[1], 16) if found else 0
-        elif file == "/proc/self/mountinfo" and (veil := _VEIL.match(text)):
-            yield f"process {veil[1]} is hidden by a mount over /proc/{veil[1]}"
+        elif file == "/proc/self/mountinfo" and (mount := _MOUNT_OVER_PID.match(text)):
+            yield f"process {mount[1]} is hidden by a mount over /proc/{mount[1]}"
     hiding = (_HIDEPID.match(line.removeprefix(_MOUNTS)) for line in lines)
     how = next((found[1] for found in hiding if found and found[1] not in ("0", "off")), None)
     if how is not None and not powers & _CAP_SYS_PTRACE:

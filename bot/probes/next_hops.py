@@ -93,7 +93,7 @@ def _parse_hops(lines: str, inode: str, label: str) -> Iterator[SilentHop]:
         if route := _ROUTE.fullmatch(line):
             routes.setdefault(route[1], []).append(_name_route(route[2]))
         elif hop := _HOP.fullmatch(line.rstrip()):
-            ways = routes.get(f"{hop[2]} {hop[3]}", [])
+            hop_routes = routes.get(f"{hop[2]} {hop[3]}", [])
             yield SilentHop(
                 netns=inode,
                 netns_label=label,
@@ -102,8 +102,8 @@ def _parse_hops(lines: str, inode: str, label: str) -> Iterator[SilentHop]:
                 interface=sanitize_text(hop[3], 60),
                 state=hop[5],
                 asked_ago=None if hop[4] is None else parse_number(hop[4]),
-                default="default" in ways,
-                routes=list(dict.fromkeys(ways)),
+                default="default" in hop_routes,
+                routes=list(dict.fromkeys(hop_routes)),
             )
         elif line.strip():
             raise ParseError(f"expected {_EXPECTED}, got {line[:60]!r}")

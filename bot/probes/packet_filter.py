@@ -115,24 +115,24 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
     lost = re.fullmatch(r"lost (\d{1,20}) (\d{1,20})", head)
     if lost is None:
         raise ParseError(f"expected what the IP layer lost, got {head[:60]!r}")
-    told = _parse_rules(lines)
-    if lines and not told.tools:
+    parsed = _parse_rules(lines)
+    if lines and not parsed.tools:
         raise NoEvidence("the rules of the packet filter cannot be read: neither iptables-save nor nft was found")
-    told.denials.sort(key=lambda one: (one.packets is None, -(one.packets or 0)))
-    guests = _find_guests(seen, told.addresses)
-    unanswered, turned_away = _find_victims(seen, told, guests)
+    parsed.denials.sort(key=lambda one: (one.packets is None, -(one.packets or 0)))
+    guests = _find_guests(seen, parsed.addresses)
+    unanswered, turned_away = _find_victims(seen, parsed, guests)
     return PacketFilterFacts(
         looked=bool(lines),
         lost=parse_number(lost[1]),
         unsent=parse_number(lost[2]),
-        seconds=told.seconds,
-        denials=told.denials[:SHOWN],
-        accepts_answers=told.answers,
-        tracked=told.tracked,
+        seconds=parsed.seconds,
+        denials=parsed.denials[:SHOWN],
+        accepts_answers=parsed.answers,
+        tracked=parsed.tracked,
         guests=sorted(guests),
         unanswered=sorted(unanswered)[:SHOWN],
         turned_away=sorted(turned_away)[:SHOWN],
-        addresses=told.addresses,
+        addresses=parsed.addresses,
     )
 
 
@@ -150,28 +150,28 @@ class _Rules:
 
 
 def _parse_rules(lines: Sequence[str]) -> _Rules:
-    told = _Rules()
+    parsed = _Rules()
     for line in lines:
         word, _, rest = line.partition(" ")
         if word == "failed":
             raise NoEvidence(f"the rules of {sanitize_text(rest, 40)} cannot be read")
         if denial := _DENIAL.fullmatch(line):
-            told.denials.append(_build_denial(denial))
+            parsed.denials.append(_build_denial(denial))
         elif row := parse_address_row(line):
-            told.addresses += [row[1].partition("/")[0]] if row[0] != "lo" else []
+            parsed.addresses += [row[1].partition("/")[0]] if row[0] != "lo" else []
         elif flow := _STOPPED.fullmatch(line):
             # what stays on one network is no business of the host, which may only carry it as a bridge
-            if flow[3].rpartition(".")[0] != flow[4].rpartition(".")[0] and flow[4] not in told.addresses:
-                told.stopped.add((flow[1], flow[2]))
+            if flow[3].rpartition(".")[0] != flow[4].rpartition(".")[0] and flow[4] not in parsed.addresses:
+                parsed.stopped.add((flow[1], flow[2]))
         elif word == "seconds" and re.fullmatch(r"\d{1,6}(\.\d{1,6})?", rest):
-            told.seconds = float(rest)
+            parsed.seconds = float(rest)
         elif word == "tool":
-            told.tools += 1
+            parsed.tools += 1
         elif line in ("answers", "tracked"):
-            told.answers, told.tracked = told.answers or line == "answers", told.tracked or line == "tracked"
+            parsed.answers, parsed.tracked = parsed.answers or line == "answers", parsed.tracked or line == "tracked"
         elif line.strip():
             raise ParseError(f"expected a rule of the packet filter, got {line[:60]!r}")
-    return told
+    return parsed
 
 
 def _find_guests(seen: JoinedFacts, addresses: Sequence[str]) -> dict[str, str]:
@@ -190,7 +190,7 @@ def _find_guests(seen: JoinedFacts, addresses: Sequence[str]) -> dict[str, str]:
     }
 
 
-def _find_victims(seen: JoinedFacts, told: _Rules, guests: Mapping[str, str]) -> tuple[set[str], set[str]]:
+def _find_victims(seen: JoinedFacts, parsed: _Rules, guests: Mapping[str, str]) -> tuple[set[str], set[str]]:
     """Return the names of the guests that hear nothing, and of those that ICMP turns away."""
     unanswered, turned_away = set[str](), set[str]()
     counters = get_known_facts(seen, "tcp_ext") if guests else None
@@ -203,9 +203,11 @@ def _find_victims(seen: JoinedFacts, told: _Rules, guests: Mapping[str, str]) ->
         if grown["IcmpInDestUnreachs"]:
             turned_away.add(label)
         # a UDP socket that is idle is in no table: its namespace must ask and hear nothing at all
-        mute = grown["UdpOutDatagrams"] > 1 and not grown["UdpInDatagrams"]
-        tcp, udp = ((inode, "tcp") in told.stopped, (inode, "udp") in told.stopped) if told.tracked else (True, True)
-        if (tcp and grown["TCPSynRetrans"]) or (udp and mute):
+        no_replies = grown["UdpOutDatagrams"] > 1 and not grown["UdpInDatagrams"]
+        tcp, udp = (
+            ((inode, "tcp") in parsed.stopped, (inode, "udp") in parsed.stopped) if parsed.tracked else (True, True)
+        )
+        if (tcp and grown["TCPSynRetrans"]) or (udp and no_replies):
             unanswered.add(label)
     return unanswered, turned_away
 

@@ -84,8 +84,8 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> ProgramsFacts:
     for line in body.split("\n"):
         if run := _RUN.fullmatch(line):
             runs.append(run)
-        elif told := _USER.fullmatch(line):
-            users[told[1]] = sanitize_text(told[2], 64)
+        elif user_match := _USER.fullmatch(line):
+            users[user_match[1]] = sanitize_text(user_match[2], 64)
         elif link := _LINK.fullmatch(line):
             links[link[1], link[2]] = link[3] or ""
         elif line:

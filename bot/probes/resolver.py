@@ -123,12 +123,12 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> ResolverFacts:
     codes: dict[tuple[str, str], int] = {}
     behind: dict[str, bool] = {}
     for line in filter(None, lines):
-        if told := _ASKED.fullmatch(line):
-            found[told[1]] = told
-        elif told := _ALSO.fullmatch(line):
-            codes[told[1], told[2]] = int(told[3], 16) & _RCODE
-        elif told := _BEHIND_IT.fullmatch(line):
-            behind[sanitize_text(told[1], 60)] = told[2] == "answered"
+        if query_match := _ASKED.fullmatch(line):
+            found[query_match[1]] = query_match
+        elif query_match := _ALSO.fullmatch(line):
+            codes[query_match[1], query_match[2]] = int(query_match[3], 16) & _RCODE
+        elif query_match := _BEHIND_IT.fullmatch(line):
+            behind[sanitize_text(query_match[1], 60)] = query_match[2] == "answered"
         else:
             raise ParseError(f"expected the result of each query, got {answers[:60]!r}")
     unnamed = not addresses and bool(found)
@@ -164,22 +164,24 @@ def parse_resolv_conf(lines: Sequence[str]) -> tuple[list[str], list[str], list[
     return servers[:_MOST_WORDS], search, options[:_MOST_WORDS]
 
 
-def _build_server(address: str, told: "re.Match[str] | None", codes: Mapping[tuple[str, str], int]) -> NameServer:
+def _build_server(
+    address: str, query_match: "re.Match[str] | None", codes: Mapping[tuple[str, str], int]
+) -> NameServer:
     """Build a server from the result of its query, and the response codes to the other questions that it got."""
-    if told is None:
+    if query_match is None:
         return NameServer(
             address=address, asked=False, answered=False, state="", milliseconds=None, tries=0, rcode=None, own=False
         )
-    answered = told[3] is not None
+    answered = query_match[3] is not None
     knows = ("cached", address) in codes or ("own", address) in codes
     return NameServer(
         address=address,
         asked=True,
         answered=answered,
-        state="answered" if answered else "cache" if told[2] == "silent" and knows else told[2],
-        milliseconds=parse_number(told[3]) if answered else None,
-        tries=parse_number(told[4]) if answered else 0,
-        rcode=int(told[5], 16) & _RCODE if answered and told[5] != "-" else None,
+        state="answered" if answered else "cache" if query_match[2] == "silent" and knows else query_match[2],
+        milliseconds=parse_number(query_match[3]) if answered else None,
+        tries=parse_number(query_match[4]) if answered else 0,
+        rcode=int(query_match[5], 16) & _RCODE if answered and query_match[5] != "-" else None,
         own=codes.get(("own", address)) in _RESOLVED,
     )
 

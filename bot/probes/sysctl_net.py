@@ -76,7 +76,7 @@ class SysctlFacts(Facts):
 MANY = 1000
 """Number of TCP sockets, TIME_WAIT included, from which a namespace's limits are read."""
 
-_AMISS = {
+_ERROR_COUNTERS = {
     ("netstat", "TcpExt"): (
         "ListenOverflows", "ListenDrops", "TCPReqQFullDrop", "TCPReqQFullDoCookies", "SyncookiesSent",
         "SyncookiesFailed", "TCPTimeWaitOverflow", "IPReversePathFilter",
@@ -95,7 +95,7 @@ GATHER = Gather(
         SYSCTL_NET_PATHS=" ".join(_PATHS),
         SYSCTL_NET_MANY_SOCKETS=MANY,
         SYSCTL_NET_ERROR_COUNTERS=" ".join(
-            f"{file} {group} {name}" for (file, group), names in _AMISS.items() for name in names
+            f"{file} {group} {name}" for (file, group), names in _ERROR_COUNTERS.items() for name in names
         ),
     ),
 )
@@ -121,8 +121,8 @@ def _parse_settings(lines: str) -> dict[str, str]:
 def parse(readings: Sequence[Reading], seen: JoinedFacts) -> SysctlFacts:
     """Parse `in NAMESPACE` lines, each followed by `PATH:VALUE` lines. Raises ParseError."""
     require_evidence(seen, "netns")
-    told = split_by_namespace(readings[-1].text, _EXPECTED)
-    found = {inode: _parse_settings(lines) for inode, lines in told.items() if lines}
+    by_namespace = split_by_namespace(readings[-1].text, _EXPECTED)
+    found = {inode: _parse_settings(lines) for inode, lines in by_namespace.items() if lines}
     found = {inode: values for inode, values in found.items() if "net.core.somaxconn" in values}
     if not found:
         raise ParseError("no kernel parameters")

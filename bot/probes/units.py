@@ -87,8 +87,8 @@ _STREAM = re.compile(r"^ListenStream=(.+)$|^Listen=(.+) \(Stream\)$", re.MULTILI
 
 def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> UnitsFacts:
     """Parse the way in, the services, then the processes. Raises ParseError."""
-    way, text = split_way_in(readings[-1].text)
-    return _parse_services(text).model_copy(update={"way_in": way})
+    ssh_connection, text = split_way_in(readings[-1].text)
+    return _parse_services(text).model_copy(update={"way_in": ssh_connection})
 
 
 def find_socket_unit(facts: UnitsFacts, local: str) -> SocketUnit | None:

@@ -92,8 +92,8 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> VethsFacts:
             raise ParseError(f"expected an interface, got {line[:60]!r}")
         total += 1
         words = link["rest"].replace("\\", " ").split()
-        told = dict(pairwise(words))
-        name = told.get("link-netns", "")
+        fields = dict(pairwise(words))
+        name = fields.get("link-netns", "")
         if name in pinned and pinned[name] not in alive:
             found.append(
                 Veth(
@@ -101,8 +101,8 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> VethsFacts:
                     namespace=sanitize_text(name, 120),
                     netns=pinned[name],
                     by_runtime=name.startswith(RUNTIMES),
-                    bridge=sanitize_text(told.get("master", ""), 60),
-                    state=sanitize_text(told.get("state", "").lower(), 20),
+                    bridge=sanitize_text(fields.get("master", ""), 60),
+                    state=sanitize_text(fields.get("state", "").lower(), 20),
                 )
             )
     found.sort(key=lambda one: (not one.by_runtime, one.name))

@@ -79,16 +79,18 @@ def list_open_periods(fault: Fault, since: datetime, until: datetime) -> Iterato
 
 
 def _draw_omitted_counts(card: Canvas, faults: int, curves: int) -> None:
-    told = [format_count(faults, "more fault")] * (faults > 0) + [format_count(curves, "more measure")] * (curves > 0)
-    if told:
-        card.write(WIDTH - MARGIN, 0.27, f"{' and '.join(told)} not drawn", 7.5, ink=MUTED, to="right")
+    omitted = [format_count(faults, "more fault")] * (faults > 0) + [format_count(curves, "more measure")] * (
+        curves > 0
+    )
+    if omitted:
+        card.write(WIDTH - MARGIN, 0.27, f"{' and '.join(omitted)} not drawn", 7.5, ink=MUTED, to="right")
 
 
-def _set_time_range(axes: Axes, past: HostHistory) -> None:
-    axes.set_xlim(past.since.timestamp(), past.until.timestamp())
+def _set_time_range(axes: Axes, history: HostHistory) -> None:
+    axes.set_xlim(history.since.timestamp(), history.until.timestamp())
 
 
-def _draw_faults(card: Canvas, faults: Sequence[Fault], past: HostHistory, top: float, height: float) -> Axes:
+def _draw_faults(card: Canvas, faults: Sequence[Fault], history: HostHistory, top: float, height: float) -> Axes:
     axes = card.axes(LEFT, top, WIDTH - LEFT - MARGIN, height)
     axes.set(ylim=(max(1, len(faults)), 0), yticks=[])
     if not faults:
@@ -101,15 +103,15 @@ def _draw_faults(card: Canvas, faults: Sequence[Fault], past: HostHistory, top: 
         name = shorten_to_width(fault.title or fault.id, TEXT_WIDTH + LABELS_WIDTH - 0.3, 8, bold=still)
         card.write(MARGIN + 0.22, y, name, 8, bold=still, ink=INK if still else MUTED)
         axes.axhline(number + 0.5, color=RULE, linewidth=0.8, zorder=0)
-        for begun, ended in list_open_periods(fault, past.since, past.until):
-            width = max((ended - begun).total_seconds(), (past.until - past.since).total_seconds() / 200)
-            left = min(begun.timestamp(), past.until.timestamp() - width)
+        for begun, ended in list_open_periods(fault, history.since, history.until):
+            width = max((ended - begun).total_seconds(), (history.until - history.since).total_seconds() / 200)
+            left = min(begun.timestamp(), history.until.timestamp() - width)
             axes.broken_barh([(left, width)], (number + 0.18, 0.64), facecolors=look.fill, linewidth=0)
-    _set_time_range(axes, past)
+    _set_time_range(axes, history)
     return axes
 
 
-def _draw_curve(card: Canvas, curve: MeasureCurve, top: float, past: HostHistory) -> Axes:
+def _draw_curve(card: Canvas, curve: MeasureCurve, top: float, history: HostHistory) -> Axes:
     last = curve.points[-1]
     title = wrap_title(curve.title or curve.key, TEXT_WIDTH, 8.5)
     for number, text in enumerate(title):
@@ -117,8 +119,8 @@ def _draw_curve(card: Canvas, curve: MeasureCurve, top: float, past: HostHistory
     beside = [(format_quantity(last.mean, curve.unit), LINE)]
     beside += [(f"limit {format_quantity(last.limit, curve.unit)}", LIMIT)] if last.limit is not None else []
     beside += [(curve.place, MUTED)] if curve.place else []
-    for number, (text, ink) in enumerate(beside, len(title)):
-        card.write(MARGIN, top + 0.05 + 0.16 * number, shorten_to_width(text, TEXT_WIDTH, 7.5), 7.5, ink=ink)
+    for number, (text, colour) in enumerate(beside, len(title)):
+        card.write(MARGIN, top + 0.05 + 0.16 * number, shorten_to_width(text, TEXT_WIDTH, 7.5), 7.5, ink=colour)
     axes = card.axes(LEFT, top, WIDTH - LEFT - MARGIN, CHART_HEIGHT)
     times = [point.at.timestamp() + point.step / 2 for point in curve.points]
     highs = [point.high for point in curve.points]
@@ -130,5 +132,5 @@ def _draw_curve(card: Canvas, curve: MeasureCurve, top: float, past: HostHistory
     if last.limit is not None and max(highs) >= NEAR * last.limit:
         axes.axhline(last.limit, color=LIMIT, linewidth=1.1, linestyle=(0, (5, 2)))
     label_value_axis(axes, curve.unit)
-    _set_time_range(axes, past)
+    _set_time_range(axes, history)
     return axes

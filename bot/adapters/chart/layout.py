@@ -50,7 +50,7 @@ class HeatMap:
 
 def build_heat_map(digest: Digest) -> HeatMap:
     """The heat map of a digest, worst hosts first: by current status, then by how often a host was not OK."""
-    grid = {host: past[-SWEEPS:] for host, past in digest.grid.items() if past}
+    grid = {host: statuses[-SWEEPS:] for host, statuses in digest.grid.items() if statuses}
     sweeps = max(map(len, grid.values()), default=0)
     ordered = sorted(grid, key=lambda host: (WORST_FIRST.index(grid[host][-1]), -_count_not_ok(grid[host])))
     named = [host for host in ordered[:ROWS] if len(grid) <= ROWS or _count_not_ok(grid[host])]
@@ -59,12 +59,12 @@ def build_heat_map(digest: Digest) -> HeatMap:
     rows = tuple(
         HostRow(host, (None,) * (sweeps - len(grid[host])) + tuple(grid[host]), causes.get(host, "")) for host in named
     )
-    counts = Counter(past[-1] for past in grid.values())
+    counts = Counter(statuses[-1] for statuses in grid.values())
     return HeatMap(rows, tuple(others[:PACKED]), sweeps, counts, max(0, len(others) - PACKED))
 
 
-def _count_not_ok(past: Sequence[Status]) -> int:
-    return sum(status is not Status.OK for status in past)
+def _count_not_ok(statuses: Sequence[Status]) -> int:
+    return sum(status is not Status.OK for status in statuses)
 
 
 def _find_causes(digest: Digest) -> Mapping[str, str]:
@@ -83,8 +83,8 @@ def _find_causes(digest: Digest) -> Mapping[str, str]:
     for still in digest.open:
         for host in still.hosts:
             note(host, still.severity, still.title or still.id)
-    told = {host: title for host, (_, title) in found.items()}
-    return {host: blind.reason for blind in digest.blind if blind.whole for host in blind.hosts} | told
+    titles = {host: title for host, (_, title) in found.items()}
+    return {host: unknown.reason for unknown in digest.blind if unknown.whole for host in unknown.hosts} | titles
 
 
 ENDED_NEWS = frozenset({"better", "resolved", "left"})

@@ -18,7 +18,7 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 import structlog
 
 from bot.adapters.chart import layout
-from bot.adapters.chart import text as words
+from bot.adapters.chart import text as chart_text
 from bot.core.sweep.digest import Digest
 from bot.core.trends.history import HostHistory
 from bot.engine.ports.chat import Picture
@@ -41,13 +41,13 @@ class ChartPainter:
         pictures = []
         if digest.grid:
             fleet = layout.build_heat_map(digest)
-            alt = words.describe_heat_map(fleet, digest)
+            alt = chart_text.describe_heat_map(fleet, digest)
             png = await self._draw_or_log("fleet", lambda: _draw_heat_map(fleet, digest, title, at))
             pictures += _make_picture(f"fleet-{digest.run}.png", f"Fleet: {title}", alt, png)
         if any(len(one.points) > 1 for one in digest.moved):
             png = await self._draw_or_log("moved", lambda: _draw_movers(digest, title, at))
             pictures += _make_picture(
-                f"moved-{digest.run}.png", f"What moved: {title}", words.describe_movers(digest.moved), png
+                f"moved-{digest.run}.png", f"What moved: {title}", chart_text.describe_movers(digest.moved), png
             )
         return pictures
 
@@ -60,7 +60,7 @@ class ChartPainter:
         return next(
             iter(
                 _make_picture(
-                    f"history-{past.host}.png", f"History of {past.host}", words.describe_history(past, at), png
+                    f"history-{past.host}.png", f"History of {past.host}", chart_text.describe_history(past, at), png
                 )
             ),
             None,
@@ -87,20 +87,20 @@ def _make_picture(name: str, title: str, alt: str, png: bytes) -> list[Picture]:
 
 def _draw_heat_map(fleet: layout.HeatMap, digest: Digest, title: str, zone: tzinfo) -> bytes:
     with _use_temporary_config():
-        from bot.adapters.chart import heat_map as heat  # noqa: PLC0415 - see the module docstring
-    return heat.draw(fleet, digest, title, zone)
+        from bot.adapters.chart import heat_map  # noqa: PLC0415 - see the module docstring
+    return heat_map.draw(fleet, digest, title, zone)
 
 
 def _draw_movers(digest: Digest, title: str, zone: tzinfo) -> bytes:
     with _use_temporary_config():
-        from bot.adapters.chart import movers as moved  # noqa: PLC0415
-    return moved.draw(digest, title, zone)
+        from bot.adapters.chart import movers  # noqa: PLC0415
+    return movers.draw(digest, title, zone)
 
 
-def _draw_history(past: HostHistory, zone: tzinfo) -> bytes:
+def _draw_history(host_history: HostHistory, zone: tzinfo) -> bytes:
     with _use_temporary_config():
         from bot.adapters.chart import history  # noqa: PLC0415
-    return history.draw(past, zone)
+    return history.draw(host_history, zone)
 
 
 @contextmanager

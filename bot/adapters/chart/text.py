@@ -127,15 +127,15 @@ def describe_heat_map(shown: HeatMap, digest: Digest) -> str:
 
 def describe_movers(ones: Sequence[MovedMeasure]) -> str:
     """Describe the charts of measures that changed."""
-    told = []
+    sentences = []
     for one in ones[:8]:
         limit = f", limit {format_quantity(one.limit, one.unit)}" if one.limit is not None else ""
         ahead = format_outlook(one, one.points[-1][0]) if one.points else ""
         change = f"{format_quantity(one.before, one.unit)} to {format_quantity(one.now, one.unit)}"
-        told.append(f"{one.host}, {one.title or one.key}: {change}{limit}{f', {ahead}' if ahead else ''}.")
+        sentences.append(f"{one.host}, {one.title or one.key}: {change}{limit}{f', {ahead}' if ahead else ''}.")
     more = f" And {len(ones) - 8} more." if len(ones) > 8 else ""  # noqa: PLR2004 - the list above
     return sanitize_text(
-        f"Line charts of {format_count(len(ones), 'measure')} that moved. " + " ".join(told) + more, ALT_MAX
+        f"Line charts of {format_count(len(ones), 'measure')} that moved. " + " ".join(sentences) + more, ALT_MAX
     )
 
 

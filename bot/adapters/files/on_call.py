@@ -125,9 +125,9 @@ def _check_level(
     given = level.model_dump(exclude_none=True)
     if len(given) != 1:
         yield f"{place}: write one of slack_usergroup, pagerduty_schedule or people for each level, each with its own -"
-    for kind, (pattern, meant) in _IDS.items():
+    for kind, (pattern, description) in _IDS.items():
         if kind in given and not pattern.fullmatch(given[kind]):
-            yield f'{place}: {kind}: "{given[kind]}" is not {meant}'
+            yield f'{place}: {kind}: "{given[kind]}" is not {description}'
     for person in level.people or ():
         if person not in policy.people:
             yield f"{place}: {explain_unknown_person(person)}"

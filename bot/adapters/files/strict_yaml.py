@@ -149,8 +149,8 @@ def explain_yaml_error(error: yaml.YAMLError, text: str, file: str) -> ConfigErr
             return ConfigError(f"{file}:{line - back}: not YAML: column {column} has {what}; type spaces there")
     if marked and (cause := explain_cause(marked, text.split("\n"))):
         return ConfigError(f"{file}:{cause[0] + 1}: not YAML: {cause[1]}")
-    told = (marked.problem or marked.context) if marked else str(error).splitlines()[0]
-    return ConfigError(f"{file}:{line}: not YAML: {told or 'it cannot be parsed'}")
+    message = (marked.problem or marked.context) if marked else str(error).splitlines()[0]
+    return ConfigError(f"{file}:{line}: not YAML: {message or 'it cannot be parsed'}")
 
 
 def _decode_text(text: str | bytes, file: str, max_bytes: int) -> str:

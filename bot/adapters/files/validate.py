@@ -59,14 +59,14 @@ def _keep_causes(
         for path, detail in faults
         if detail["type"] == "extra_forbidden"
     }
-    told = {path for path, detail in faults if detail["type"] not in FORMS}
+    specific_paths = {path for path, detail in faults if detail["type"] not in FORMS}
     chosen = {path for path, detail in faults if detail["type"] in CHOICES and _find_keys(model, path)}
     for path, detail in faults:
         if detail["type"] == "missing" and (*path, detail["loc"][-1]) in meant:
             continue
         if (
             detail["type"] in FORMS
-            and path in told
+            and path in specific_paths
             and (path in chosen or not isinstance(detail["input"], dict | list))
         ):
             continue
@@ -87,8 +87,8 @@ def _format_error(model: type[BaseModel], document: Document, path: ValuePath, d
     if detail["type"] == "missing":
         missing = str(detail["loc"][-1])
         return f'{place}: {where + ": " if where else ""}"{missing}" is missing'
-    told = describe_fault(detail, _find_pattern(model, path), _find_keys(model, path))
-    return f"{place}: {where + ': ' if where else ''}{told}"
+    message = describe_fault(detail, _find_pattern(model, path), _find_keys(model, path))
+    return f"{place}: {where + ': ' if where else ''}{message}"
 
 
 def _strip_location(value: Any, loc: tuple[str | int, ...]) -> ValuePath:

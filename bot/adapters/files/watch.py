@@ -62,7 +62,7 @@ class FileWatcher:
         if now or (rests and seen != self._taken):
             for source in self.sources:
                 if now or source.refers or seen[source.name] != self._taken.get(source.name):
-                    await self._renew(source, anew=now or source.refers)
+                    await self._renew(source, force=now or source.refers)
             self._taken = seen
         return spent
 
@@ -70,9 +70,9 @@ class FileWatcher:
         begun = time.thread_time()
         return {source.name: stat_files(source.files()) for source in self.sources}, time.thread_time() - begun
 
-    async def _renew(self, source: FileSource[Any], *, anew: bool) -> None:
+    async def _renew(self, source: FileSource[Any], *, force: bool) -> None:
         """Read a source, and log what is new: its version, or what is wrong with it."""
-        source.take(await asyncio.to_thread(source.read_anyhow, anew=anew))
+        source.take(await asyncio.to_thread(source.read_anyhow, anew=force))
         if self._logged[source.name] == _identify(source):
             return
         self._logged[source.name] = _identify(source)

@@ -36,8 +36,8 @@ class FileChange:
         name = place.relative_to(Path.cwd() if place.is_relative_to(Path.cwd()) else "/")
         names = ("/dev/null" if self.before is None else f"a/{name}", f"b/{name}")
         lines = (_split_lines(self.before or b""), _split_lines(self.after))
-        told = unified_diff(*lines, *names)
-        return "".join(line if line.endswith("\n") else f"{line}\n\\ No newline at end of file\n" for line in told)
+        diff = unified_diff(*lines, *names)
+        return "".join(line if line.endswith("\n") else f"{line}\n\\ No newline at end of file\n" for line in diff)
 
 
 def _split_lines(content: bytes) -> list[str]:

@@ -21,10 +21,10 @@ def ask_bot(url: str, token: str) -> Callable[[str, Mapping[str, Any]], Awaitabl
 
     async def ask(name: str, arguments: Mapping[str, Any]) -> Mapping[str, Any]:
         headers = {"Authorization": f"Bearer {token}"}
-        patience = aiohttp.ClientTimeout(total=PATIENCE + TO_SEND, connect=10)
+        timeout = aiohttp.ClientTimeout(total=PATIENCE + TO_SEND, connect=10)
         try:
             async with (
-                aiohttp.ClientSession(timeout=patience, headers=headers) as session,
+                aiohttp.ClientSession(timeout=timeout, headers=headers) as session,
                 session.post(f"{base}{PREFIX}{name}", json=dict(arguments), allow_redirects=False) as reply,
             ):
                 answer = json.loads(await read_at_most(reply.content, MAX_ANSWER) or "")

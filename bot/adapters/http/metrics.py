@@ -70,12 +70,17 @@ class Metrics:
     def __init__(self) -> None:
         self.registry = CollectorRegistry()
         self._figures: dict[str, Any] = {
-            **{name: Counter(f"netdiag_{name}", *told, registry=self.registry) for name, told in COUNTERS.items()},
             **{
-                name: Histogram(f"netdiag_{name}", *told, registry=self.registry, buckets=BUCKETS)
-                for name, told in HISTOGRAMS.items()
+                name: Counter(f"netdiag_{name}", *arguments, registry=self.registry)
+                for name, arguments in COUNTERS.items()
             },
-            **{name: Gauge(f"netdiag_{name}", *told, registry=self.registry) for name, told in GAUGES.items()},
+            **{
+                name: Histogram(f"netdiag_{name}", *arguments, registry=self.registry, buckets=BUCKETS)
+                for name, arguments in HISTOGRAMS.items()
+            },
+            **{
+                name: Gauge(f"netdiag_{name}", *arguments, registry=self.registry) for name, arguments in GAUGES.items()
+            },
         }
         self._seen: dict[str, set[tuple[str, ...]]] = {name: set() for name in self._figures}
         ProcessCollector(registry=self.registry)

@@ -101,9 +101,9 @@ async def serve_http(listen: str, routes: Routes, meter: Meter) -> AsyncIterator
     """
     host, port = parse_address(listen)
     loop = asyncio.get_running_loop()
-    doors: set[_LimitedConnection] = set()
+    connections: set[_LimitedConnection] = set()
     server = web.Server(
-        partial(_answer_request, routes, meter, _RefusalLog(), doors),
+        partial(_answer_request, routes, meter, _RefusalLog(), connections),
         request_factory=partial(_make_request, loop),
         access_log=None,
         logger=_silent_logger(),
@@ -113,7 +113,7 @@ async def serve_http(listen: str, routes: Routes, meter: Meter) -> AsyncIterator
     )
     try:
         listener = await loop.create_server(
-            lambda: _LimitedConnection(server(), doors), host, port, backlog=CONNECTIONS
+            lambda: _LimitedConnection(server(), connections), host, port, backlog=CONNECTIONS
         )
     except (OSError, UnicodeError) as error:
         said = error.strerror if isinstance(error, OSError) else error
@@ -126,17 +126,21 @@ async def serve_http(listen: str, routes: Routes, meter: Meter) -> AsyncIterator
         listener.close()
         server.pre_shutdown()
         await server.shutdown(2.0)
-        for door in tuple(doors):
-            door.end()
+        for connection in tuple(connections):
+            connection.end()
 
 
 async def _answer_request(
-    routes: Routes, meter: Meter, seldom: "_RefusalLog", doors: "set[_LimitedConnection]", request: web.BaseRequest
+    routes: Routes,
+    meter: Meter,
+    seldom: "_RefusalLog",
+    connections: "set[_LimitedConnection]",
+    request: web.BaseRequest,
 ) -> web.StreamResponse:
     begun = time.monotonic()
-    for door in doors:
-        if door.carries(request):
-            request[_CONNECTION] = door
+    for connection in connections:
+        if connection.carries(request):
+            request[_CONNECTION] = connection
     paths = {path for _, path in routes}
     name = request.path if request.path in paths else "other"
     reply = await _call_handler(routes, paths, request)
@@ -190,17 +194,17 @@ class _LimitedConnection(asyncio.Protocol):
     """One connection. It is refused if there are too many, and closed at its deadline."""
 
     def __init__(self, inner: RequestHandler, doors: "set[_LimitedConnection]") -> None:
-        self._inner, self._doors = inner, doors
+        self._inner, self._connections = inner, doors
         self._transport: asyncio.Transport | None = None
         self._deadline: asyncio.TimerHandle | None = None
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         assert isinstance(transport, asyncio.Transport)
-        if len(self._doors) >= CONNECTIONS:
+        if len(self._connections) >= CONNECTIONS:
             transport.abort()
             return
         self._transport = transport
-        self._doors.add(self)
+        self._connections.add(self)
         self._deadline = asyncio.get_running_loop().call_later(DEADLINE, transport.abort)
         self._inner.connection_made(transport)
 
@@ -223,7 +227,7 @@ class _LimitedConnection(asyncio.Protocol):
         if self._deadline is not None:
             self._deadline.cancel()
         if self._transport is not None:
-            self._doors.discard(self)
+            self._connections.discard(self)
             self._inner.connection_lost(exc)
 
     def carries(self, request: web.BaseRequest) -> bool:

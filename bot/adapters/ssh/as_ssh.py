@@ -26,14 +26,14 @@ def compare_with_ssh(
 
     `asked` is the way to log in that the host still had when it had refused all keys.
     """
-    ways: list[str] = []
+    suggestions: list[str] = []
     if failure.cause is FailureCause.HOST_KEY_UNKNOWN:
-        ways += _find_known_key(plan, known_hosts)
+        suggestions += _find_known_key(plan, known_hosts)
     elif failure.cause is FailureCause.AUTH:
-        ways += _find_other_login(plan, offer or Offer(), asked)
-    remedy = f"{'; or '.join(ways)}. Otherwise {failure.remedy}" if ways else failure.remedy
-    notes = [*plan.left_out, *(_find_differences(plan, failure.cause, asked) if not ways else ())]
-    if not ways and not notes:
+        suggestions += _find_other_login(plan, offer or Offer(), asked)
+    remedy = f"{'; or '.join(suggestions)}. Otherwise {failure.remedy}" if suggestions else failure.remedy
+    notes = [*plan.left_out, *(_find_differences(plan, failure.cause, asked) if not suggestions else ())]
+    if not suggestions and not notes:
         return failure
     return failure.model_copy(update={"remedy": sanitize_text(". ".join((remedy, *notes)), 2000)})
 

@@ -50,7 +50,7 @@ class ShellDialogue:
         """How sudo confines this shell, once it has answered `hello`."""
         self.next_check = 0.0
         """When somebody will call `check`. Until then, what is due later needs no timer."""
-        self._heard = 0.0
+        self._last_output_at = 0.0
         self._reads_bytes = False
         self._kept: dict[str, str] = {}
         """What is in the variables of the shell, the latest used last."""
@@ -72,7 +72,7 @@ class ShellDialogue:
 
     def out(self, data: bytes) -> None:
         """Take output of the shell."""
-        self._heard = monotonic()
+        self._last_output_at = monotonic()
         if self._frame is None:
             self.stray = True
             return
@@ -82,7 +82,7 @@ class ShellDialogue:
 
     def err(self, data: bytes) -> None:
         """Take standard error of the shell; only the last part is kept."""
-        self._heard = monotonic()
+        self._last_output_at = monotonic()
         self._stderr += data[-_STDERR_KEPT:]
         del self._stderr[:-_STDERR_KEPT]
         self._stderr_bytes += len(data)
@@ -133,9 +133,9 @@ class ShellDialogue:
             name = self._find_kept(rest) or self._keep(write, rest, nonce)
             program = program[:begun]
         write(wrap_program(program, nonce, bulk=self._reads_bytes and len(program) >= _BULK, rest=name))
-        self._heard = monotonic()
+        self._last_output_at = monotonic()
         while not (frame.over or self.ended):
-            await self._wait(until, self._heard + (silence or inf))
+            await self._wait(until, self._last_output_at + (silence or inf))
         if frame.status is not None and not self.stray:
             self._frame = None
         if frame.status == 0 and name and name not in self._kept:

@@ -59,7 +59,7 @@ _ALGORITHMS: Mapping[str, tuple[str, Callable[[], Sequence[bytes]], Callable[[],
     "macs": ("mac_algs", get_mac_algs, get_default_mac_algs),
 }
 """Options of ssh that choose algorithms: what asyncssh calls them, which ones it has, and its defaults."""
-_HANG_UPS = (asyncssh.ConnectionLost, ConnectionResetError)
+_DISCONNECTS = (asyncssh.ConnectionLost, ConnectionResetError)
 _FAMILIES = {"inet": socket.AF_INET, "inet6": socket.AF_INET6}
 
 
@@ -173,7 +173,7 @@ async def log_in(
     except asyncssh.PermissionDenied as error:
         return explain_login_error(error, host, trust, offered)
     except (OSError, ValueError, asyncssh.Error, TimeoutError) as error:
-        if isinstance(error, _HANG_UPS) and witness.in_key_exchange:
+        if isinstance(error, _DISCONNECTS) and witness.in_key_exchange:
             theirs = await _find_old_key_types(host, tunnel, plan, options, within=within)
             if theirs:
                 return explain_old_algorithms(host, "host key", ",".join(theirs))

@@ -24,9 +24,9 @@ def explain_login_error(error: BaseException, host: Host, trust: TrustedKeys, sh
 
     `shown` is the host key that was refused or, if the login was, the keys that were offered.
     """
-    for kind, tell in _EXPLAINERS:
+    for kind, explain in _EXPLAINERS:
         if isinstance(error, kind):
-            return tell(error, host, trust, shown)
+            return explain(error, host, trust, shown)
     return _explain_protocol_error(error, host, trust, shown)
 
 

@@ -158,9 +158,9 @@ class LoginPlanner:
         jump, command = self._choose_proxy(host, options, sources)
         refused = bool(command) and not self._may_run(options.get("proxycommand"), options)
         used = {"address": address, "user": user, "port": int(port), "jump": jump.destination if jump else None}
-        for option, other_way in _UNKNOWN_OPTIONS.items():
+        for option, alternative in _UNKNOWN_OPTIONS.items():
             if (found := options.get(option.lower())) and found.text.lower() not in ("no", "none"):
-                options.left_out.append(f"{found.place}: netdiag has no {option}; {other_way}")
+                options.left_out.append(f"{found.place}: netdiag has no {option}; {alternative}")
         self.may_wait = self.machine.runs_commands
         return LoginPlan(
             host=host.model_copy(update=used),

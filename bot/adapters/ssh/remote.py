@@ -116,7 +116,7 @@ class RemoteShell:
         self._tunnels: dict[str, _HostLink] = {}
         self._listed: tuple[Mapping[str, Host], Mapping[str, Host]] = ({}, {})
         self._logins = Slots(LOGINS, LATE_LOGIN)
-        self._doors: WeakValueDictionary[tuple[str, int], asyncio.Semaphore] = WeakValueDictionary()
+        self._login_slots: WeakValueDictionary[tuple[str, int], asyncio.Semaphore] = WeakValueDictionary()
         self._unwatched: dict[_HostLink, ShellDialogue] = {}
         self._next_watch = 0.0
 
@@ -286,10 +286,12 @@ class RemoteShell:
         offer = await self._credentials.offer(plan)
         if isinstance(offer, HostFailure):
             return compare_with_ssh(offer, plan, self._known_hosts)
-        door = self._doors.setdefault((plan.host.address, plan.host.port), asyncio.Semaphore(LOGINS_PER_ADDRESS))
-        crowded = door.locked() or self._logins.full
+        login_slots = self._login_slots.setdefault(
+            (plan.host.address, plan.host.port), asyncio.Semaphore(LOGINS_PER_ADDRESS)
+        )
+        crowded = login_slots.locked() or self._logins.full
         witness = LoginWitness()
-        async with door, self._logins.take():
+        async with login_slots, self._logins.take():
             if crowded:
                 await asyncio.sleep(secrets.randbelow(1000) / 1000 * _JITTER)
             offered = " and ".join(offer.names)

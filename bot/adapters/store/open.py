@@ -65,8 +65,8 @@ async def open_store(place: StateDir, url: str | None, *, create: bool = True) -
         raise Unavailable(f"{where}: the store cannot be opened ({why})") from error
     except (SQLAlchemyError, ValueError) as error:
         await engine.dispose()
-        mine = "it is damaged or not netdiag's; restore a backup, or move it away to start a new store"
-        remedy = "check NETDIAG_STORE and the permissions of its database user" if url else mine
+        sqlite_remedy = "it is damaged or not netdiag's; restore a backup, or move it away to start a new store"
+        remedy = "check NETDIAG_STORE and the permissions of its database user" if url else sqlite_remedy
         kind = Unavailable if url and isinstance(error, DBAPIError) else ConfigError  # a server may change its mind
         raise kind(f"{where}: the store cannot be used ({describe_database_error(error)}): {remedy}") from error
     except ConfigError:

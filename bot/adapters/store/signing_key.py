@@ -57,9 +57,9 @@ def load_keys(state: Path, *, create: bool = True) -> SigningKeys:
     # Look for the log first: another process that begins one at this moment has created the keys before it.
     # An empty database is what a full disk leaves of the first start.
     begun = any((state / name).exists() and (state / name).stat().st_size for name in (DATABASE, HEADS))
-    signer, trouble = _load_signer(private, create=create and not begun and not public.exists())
-    known, doubt = _load_public_half(public, signer, write=create)
-    return SigningKeys(known, signer, trouble or doubt)
+    signer, private_key_error = _load_signer(private, create=create and not begun and not public.exists())
+    known, public_key_error = _load_public_half(public, signer, write=create)
+    return SigningKeys(known, signer, private_key_error or public_key_error)
 
 
 def read_public_key(path: Path) -> bytes:

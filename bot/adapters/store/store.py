@@ -88,11 +88,11 @@ class Store:
             raise missing_store_error(state)
         place = prepare_state_dir(state)
         if there:
-            changed, trouble = share_database_files(place)
+            changed, problem = share_database_files(place)
             if changed:
                 log.info("store.shared", files=changed)
-            if trouble:
-                log.warning("store.unshared", why=trouble)
+            if problem:
+                log.warning("store.unshared", why=problem)
         keys = load_keys(state)
         store = cls(await open_store(place, url, create=create), place, keys, clock, retention or Retention())
         try:
@@ -359,8 +359,8 @@ class Store:
     @property
     def unsigned(self) -> str:
         """Why the log cannot be signed, so that no change can start, with the remedy; "" if it can."""
-        trouble = self._seal.trouble
-        return explain_unsigned(trouble) if trouble else ""
+        problem = self._seal.trouble
+        return explain_unsigned(problem) if problem else ""
 
     # --- small values --------------------------------------------------------------------------------------------
 

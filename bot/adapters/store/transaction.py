@@ -101,8 +101,8 @@ class WriteTransaction:
         """
         if not events:
             raise JournalDown(f"change {record.change.id} would be written without an audit entry")
-        if record.state not in SETTLED_STATES and (trouble := self.seal.trouble):
-            raise JournalDown(explain_unsigned(trouble))
+        if record.state not in SETTLED_STATES and (problem := self.seal.trouble):
+            raise JournalDown(explain_unsigned(problem))
         text = record.model_dump_json(by_alias=True)
         marked = [replace(event, data={**event.data, "record": rows.hash_record(text)}) for event in events]
         seq, serial = await self.append(marked)

@@ -100,7 +100,7 @@ async def copy_to_file(url: str, file: Path) -> None:
             )
         if known.get("schema") != str(tables.SCHEMA):
             raise ConfigError(f"{source.engine.url}: start the bot first, which upgrades this store")
-        await _copy_rows(source, copy, _tell_nobody)
+        await _copy_rows(source, copy, _ignore_progress)
 
 
 @asynccontextmanager
@@ -116,13 +116,13 @@ async def copy_from_file(file: Path, url: str) -> AsyncIterator[None]:
                 raise ConfigError(
                     f"{copy.engine.url}: not empty; set `store` to an empty database, and restore it there"
                 )
-            await _copy_rows(source, copy, _tell_nobody)
+            await _copy_rows(source, copy, _ignore_progress)
             yield
     except SQLAlchemyError as error:
         raise ConfigError(f"the database cannot be written ({describe_database_error(error)})") from error
 
 
-def _tell_nobody(_done: int, _total: int) -> None:
+def _ignore_progress(_done: int, _total: int) -> None:
     pass
 
 
@@ -194,7 +194,7 @@ async def _is_copy(source: AsyncConnection, copy: AsyncConnection, where: str) -
     raise ConfigError(f"{where}: not empty; name an empty database")
 
 
-async def _copy_rows(source: AsyncConnection, copy: AsyncConnection, tell: Tell) -> None:
+async def _copy_rows(source: AsyncConnection, copy: AsyncConnection, on_progress: Tell) -> None:
     """Create the tables, and copy every row. Raises ConfigError if there are not as many afterwards."""
     wanted = await _count_all(source)
     await copy.run_sync(create_tables)
@@ -205,7 +205,7 @@ async def _copy_rows(source: AsyncConnection, copy: AsyncConnection, tell: Tell)
         async for rows in found.partitions(ROWS):
             await _write_rows(copy, plain, [tuple(row) for row in rows])
             done += len(rows)
-            tell(done, total)
+            on_progress(done, total)
         number = part.autoincrement_column
         if number is not None and copy.dialect.name == "postgresql":
             counter = func.pg_get_serial_sequence(part.name, number.name)

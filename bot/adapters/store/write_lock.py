@@ -50,12 +50,12 @@ class WritingTurn:
             self._pass_on()
 
     async def _wait(self) -> None:
-        mine = asyncio.get_running_loop().create_future()
-        self._waiting[goes_first()].append(mine)
+        waiter = asyncio.get_running_loop().create_future()
+        self._waiting[goes_first()].append(waiter)
         try:
-            await mine
+            await waiter
         except asyncio.CancelledError:
-            if not mine.cancelled():  # it got the turn at the same moment
+            if not waiter.cancelled():  # it got the turn at the same moment
                 self._pass_on()
             raise
 

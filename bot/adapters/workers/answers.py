@@ -39,9 +39,9 @@ def read_answer(
     except zlib.error as error:
         raise ValueError(str(error)) from None
     report = HostReport.model_validate_json(diagnosis)
-    told, lines = json.loads(visit), iter(facts)
+    decoded, lines = json.loads(visit), iter(facts)
     outcomes: dict[str, ProbeOutcome] = {}
-    for name, found in told["outcomes"].items():
+    for name, found in decoded["outcomes"].items():
         if name not in probes:
             raise ValueError(f"there is no probe {name!r} here")
         outcomes[name] = (
@@ -49,9 +49,9 @@ def read_answer(
             if isinstance(found, int)
             else Unknown(**found)
         )
-    taken = datetime.fromisoformat(told["taken"])
-    login = {"not_root": told["not_root"], "login_seconds": told.get("login_seconds", 0.0)}
-    seen = Snapshot(host.name, taken, told["seconds"], told["host_key"], outcomes, **login)
+    taken = datetime.fromisoformat(decoded["taken"])
+    login = {"not_root": decoded["not_root"], "login_seconds": decoded.get("login_seconds", 0.0)}
+    seen = Snapshot(host.name, taken, decoded["seconds"], decoded["host_key"], outcomes, **login)
     return add_inventory(seen, host, inventory.expect, inventory.expect_at), report
 
 

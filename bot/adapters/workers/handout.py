@@ -30,9 +30,9 @@ class Handout:
     def __init__(self, hosts: Sequence[Host], workers: Iterable[Worker], size: int) -> None:
         names = sorted({worker.name for worker in workers})
         shares: dict[str, list[Sequence[str]]] = defaultdict(list)
-        for key, company in _find_company(hosts, size).items():
-            shares[max(names, key=lambda name: hashlib.sha256(f"{name} {key}".encode()).digest())].append(company)
-        self._waiting = {name: _join_companies(shares[name], size) for name in names}
+        for key, group in _group_hosts(hosts, size).items():
+            shares[max(names, key=lambda name: hashlib.sha256(f"{name} {key}".encode()).digest())].append(group)
+        self._waiting = {name: _pack_batches(shares[name], size) for name in names}
         self._taken: dict[Worker, set[str]] = {}
         self._able: set[Worker] = set()
         """Those that have read a host. Whoever can read none is done at once, and would take the hosts of all."""
@@ -77,7 +77,7 @@ class Handout:
             self._waiting.setdefault(worker.name, []).extend(again)
 
 
-def _find_company(hosts: Sequence[Host], size: int) -> Mapping[tuple[int, str], Sequence[str]]:
+def _group_hosts(hosts: Sequence[Host], size: int) -> Mapping[tuple[int, str], Sequence[str]]:
     """The hosts that belong together: those of each one's smallest group, unless it has more than `size`."""
     sizes = Counter(group for host in hosts for group in host.groups)
     found: dict[tuple[int, str], list[str]] = defaultdict(list)
@@ -87,12 +87,12 @@ def _find_company(hosts: Sequence[Host], size: int) -> Mapping[tuple[int, str], 
     return found
 
 
-def _join_companies(companies: Iterable[Sequence[str]], size: int) -> list[Sequence[str]]:
+def _pack_batches(groups: Iterable[Sequence[str]], size: int) -> list[Sequence[str]]:
     """Batches of at most `size` hosts that leave each company together."""
     batches: list[Sequence[str]] = []
-    for company in companies:
-        if batches and len(batches[-1]) + len(company) <= size:
-            batches[-1] = (*batches[-1], *company)
+    for group in groups:
+        if batches and len(batches[-1]) + len(group) <= size:
+            batches[-1] = (*batches[-1], *group)
         else:
-            batches.append(company)
+            batches.append(group)
     return batches

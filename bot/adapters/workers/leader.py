@@ -70,7 +70,7 @@ class Workers:
         """Have workers read what they can, and go on if their database goes away in the middle and comes back."""
         from bot.adapters.workers.database import open_database  # noqa: PLC0415
 
-        vain = 0
+        failures = 0
         while True:
             before = lead.left
             try:
@@ -81,8 +81,8 @@ class Workers:
                 log.warning("workers.away", why=str(error))
             else:
                 return
-            vain = 0 if lead.left < before else vain + 1
-            if not lead.begun or lead.left <= self.batch or vain == MOST_VAIN:
+            failures = 0 if lead.left < before else failures + 1
+            if not lead.begun or lead.left <= self.batch or failures == MOST_VAIN:
                 return
             await asyncio.sleep(RETRY_PAUSE)
 
@@ -148,7 +148,7 @@ class _Lead:
         async for name, answer in database.take_answers(self._part.run, self._me):
             done.add(name)
             if answer is not None and name in self._hosts and name not in self.read:
-                await self._tell(self._hosts[name], answer, tasks)
+                await self._handle_answer(self._hosts[name], answer, tasks)
         return done
 
     async def _find_workers(self, database: "WorkerDatabase") -> Sequence[Worker]:
@@ -167,7 +167,7 @@ class _Lead:
         hosts = mark_hosts([self._hosts[name] for name in names], self._inventory)
         return json.dumps(asdict(replace(self._part, hosts=hosts)))
 
-    async def _tell(self, host: Host, answer: bytes, tasks: asyncio.TaskGroup) -> None:
+    async def _handle_answer(self, host: Host, answer: bytes, tasks: asyncio.TaskGroup) -> None:
         await give_way()
         try:
             seen, report = read_answer(answer, host, self._inventory, self._workers.probes)

@@ -49,11 +49,11 @@ def show(
     known = catalog()
     if action not in known:
         raise RequestError(f'there is no action "{action}"{suggest_name(action, known)}; see `netdiag actions list`')
-    told = describe_action(known[action])
+    description = describe_action(known[action])
     if output is Format.JSON:
-        terminal.print_json(asdict(told))
+        terminal.print_json(asdict(description))
     else:
-        terminal.stdout().print(render_action(told), crop=False)
+        terminal.stdout().print(render_action(description), crop=False)
 
 
 def render_action(told: ActionHelp) -> RenderableType:

@@ -110,12 +110,12 @@ def _list_stored(
         async with open_audit_log(command_settings(inventory=inventory, state=state)) as log:
             rows = _parse_rows(await log.journal.newest_entries(last, first=first, change=change))
             named = frozenset[str]().union(*(list_changes(_read_event(body)) for _, body in rows))
-            telling = _parse_rows(await log.journal.entries_of(named))
+            related = _parse_rows(await log.journal.entries_of(named))
             _warn_unlogged(await log.log_read(terminal_actor(), f"audit from {first}"))
             policy = log.policy.current()
             if log.policy.trouble:
                 terminal.print_error(f"{log.policy.trouble}; the log shows people by their ids")
-            return _NewestEntries(rows, [*telling, *rows], lambda key: find_person(policy, key) or name_actor(key))
+            return _NewestEntries(rows, [*related, *rows], lambda key: find_person(policy, key) or name_actor(key))
 
     return run_coroutine(work)
 
@@ -220,16 +220,16 @@ def show(
         _print_entry(*rows[0])
         return
     rows = _read_rows(1, inventory, state, file, about=wanted)
-    story = _find_story(rows, wanted)
+    change_rows = _find_change_rows(rows, wanted)
     if output is Format.JSON:
-        terminal.print_json([_entry_document(entry, body) for entry, body in story])
+        terminal.print_json([_entry_document(entry, body) for entry, body in change_rows])
         return
-    for entry, body in story:
+    for entry, body in change_rows:
         _print_entry(entry, body)
-    _print_policies(rows, story)
+    _print_policies(rows, change_rows)
 
 
-def _find_story(rows: Sequence[Row], change: str) -> list[Row]:
+def _find_change_rows(rows: Sequence[Row], change: str) -> list[Row]:
     """The entries of one change. Raises RequestError if there is none, or more than one change begins like this."""
     found = dict.fromkeys(known for _, body in rows if (known := _change_of(body)) and known.startswith(change))
     if change not in found and len(found) != 1:
@@ -253,13 +253,13 @@ def _print_entry(entry: AuditEntry, body: dict[str, Any]) -> None:
     out.print(terminal.indent_lines(grid))
 
 
-def _print_policies(rows: Sequence[Row], story: Sequence[Row]) -> None:
+def _print_policies(rows: Sequence[Row], change_rows: Sequence[Row]) -> None:
     """Say where the log has the text of each policy that the story names."""
-    told = "".join(entry.body.decode(errors="replace") for entry, _ in story)
+    bodies = "".join(entry.body.decode(errors="replace") for entry, _ in change_rows)
     for entry, body in rows:
         event = _read_event(body)
         version = str(event.data.get("version") or "")
-        if event.kind == "PolicyText" and version and version in told:
+        if event.kind == "PolicyText" and version and version in bodies:
             line = f"The text of policy {version[:12]} is in entry {entry.seq}: netdiag audit show {entry.seq}"
             terminal.stdout().print(Text(f"{sanitize_text(line)} --format text"))
 

@@ -158,10 +158,10 @@ def _work_settled(work: UserWork[T], chosen: "Settings", *, looks: bool) -> T:
     async def run() -> T:
         async with open_app(chosen, create=False, looks=looks) as app:
             with terminal.stderr().status("checking the outcome of earlier changes"):
-                trouble = await app.remedy.settle_abandoned()
+                problem = await app.remedy.settle_abandoned()
             done = await work(app, await app.directory.standing(terminal_actor().key))
-            if trouble:
-                terminal.print_error(f"earlier changes could not be settled: {trouble}")
+            if problem:
+                terminal.print_error(f"earlier changes could not be settled: {problem}")
             return done
 
     return run_coroutine(run)
@@ -226,8 +226,8 @@ def _ask_before(change: str, **places: Path | Sequence[Path] | None) -> str:
     async def look(app: "App", user: Standing) -> tuple[ChangeRecord, Decision, str]:
         record = await app.remedy.get_record(change)
         host = app.inventory.hosts.get(record.change.host) or Host(name=record.change.host, address="")
-        ground = await app.remedy.ground(host)
-        return record, approve_change(record, user, ground), ground.halted
+        conditions = await app.remedy.ground(host)
+        return record, approve_change(record, user, conditions), conditions.halted
 
     record, decision, halted = _run_settled(look, **places)
     if isinstance(decision, Declined) or decision.record.state is ChangeState.EXPIRED:

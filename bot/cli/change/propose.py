@@ -77,8 +77,8 @@ def propose(
     places: dict[str, Path | list[Path] | None] = {"inventory": inventory, "playbooks": playbooks, "state": state}
 
     async def work(app: "App", user: Standing) -> tuple[ChangeRecord, Policy]:
-        with show_progress() as tell:
-            return await app.desk.ask_for_change(wish, user, tell), app.policy.policy()
+        with show_progress() as on_progress:
+            return await app.desk.ask_for_change(wish, user, on_progress), app.policy.policy()
 
     try:
         record, policy = run_as_user(work, **places)

@@ -91,13 +91,19 @@ def history(
             return found
 
     prepare_file(picture)
-    pasts = run_coroutine(work)
+    histories = run_coroutine(work)
     if output is Format.JSON:
-        hosts = [host_document(past, measure_histories(past, measure)) for past in pasts]
+        hosts = [host_document(host_history, measure_histories(host_history, measure)) for host_history in histories]
         terminal.print_json({"schema": "netdiag.history/1", "hosts": hosts}, ensure_ascii=False)
     else:
         terminal.stdout().print(
-            Group(*[part for past in pasts for part in render_history(past, measure_histories(past, measure))])
+            Group(
+                *[
+                    part
+                    for host_history in histories
+                    for part in render_history(host_history, measure_histories(host_history, measure))
+                ]
+            )
         )
 
 
@@ -145,29 +151,29 @@ def _fault_line(fault: Fault) -> Text:
     return Text.assemble(format_status(fault.severity, said), (f"  {fault.id}", "dim"), f"  {lasts}{again}")
 
 
-def _measure_table(past: HostHistory, found: Sequence[MeasureHistory]) -> terminal.Table:
+def _measure_table(host_history: HostHistory, found: Sequence[MeasureHistory]) -> terminal.Table:
     table = terminal.create_table("measure", "scope")
     table.lead = 2
     table.add_column("history", no_wrap=True)
     for column in ("now", "limit", "rate", "limit reached in"):
         table.add_column(column, justify="right", overflow="fold")
-    for course in found:
-        curve = course.curve
+    for series in found:
+        curve = series.curve
         now = curve.points[-1].mean
         table.add_row(
             curve.title,
             format_scope(split_measure_key(curve.key)[1]),
-            draw_sparkline(curve.points, past.since, past.until),
+            draw_sparkline(curve.points, host_history.since, host_history.until),
             f"{format_number(now)} {curve.unit}".strip(),
-            "" if course.limit is None else format_number(course.limit),
-            format_rate(course.rate) if course.rate else "",
-            _format_forecast(course),
+            "" if series.limit is None else format_number(series.limit),
+            format_rate(series.rate) if series.rate else "",
+            _format_forecast(series),
         )
     return table
 
 
-def _format_forecast(course: MeasureHistory) -> Text:
-    ahead = course.ahead
+def _format_forecast(series: MeasureHistory) -> Text:
+    ahead = series.ahead
     if ahead is None:
         return Text("")
     if ahead.confidence is Confidence.NONE or ahead.soonest is None:

@@ -82,8 +82,8 @@ def check(
     from bot.app import check_expected, check_hosts  # noqa: PLC0415
 
     settings = command_settings(inventory=inventory_dir, state=state)
-    with show_hosts_done("connecting") as tell:
-        results = run_coroutine(lambda: check_hosts(settings, target, tell))
+    with show_hosts_done("connecting") as on_progress:
+        results = run_coroutine(lambda: check_hosts(settings, target, on_progress))
     for fault in check_expected(settings, target):
         terminal.print_note(f"{fault.what}; {fault.remedy}")
     good = all(not isinstance(result, HostFailure) and result.root for _, result in results)

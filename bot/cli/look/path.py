@@ -87,8 +87,8 @@ def path(
 
     async def work() -> PathReport:
         async with open_app(chosen, typed=question.host) as app:
-            with show_progress() as tell:
-                return await app.desk.trace_path(question, terminal_actor(), tell)
+            with show_progress() as on_progress:
+                return await app.desk.trace_path(question, terminal_actor(), on_progress)
 
     report = run_coroutine(work)
     if save is not None and report.capture is not None:
@@ -107,11 +107,11 @@ def render_path(report: PathReport) -> Group:
     """The answer in a sentence, the hosts on the way, and what to do."""
     symbol = (f"{STATUS_SYMBOLS[report.status]} ", STATUS_STYLES.get(report.status, UNKNOWN))
     parts: list[RenderableType] = [Text.assemble(symbol, (report.summary, "bold")), Text("")]
-    parts.append(_render_way(report))
+    parts.append(_render_hops(report))
     parts += [Text.assemble(("  ? ", UNKNOWN), line) for line in report.unknown]
     if report.proposals:
-        told = (line for proposal in report.proposals for line in proposal_lines(proposal))
-        parts += [Text(""), Constrain(Group(*told), WIDTH)]
+        fix_lines = (line for proposal in report.proposals for line in proposal_lines(proposal))
+        parts += [Text(""), Constrain(Group(*fix_lines), WIDTH)]
     if report.capture:
         parts += _render_capture(report.capture)
     return Group(*parts, *_render_steps(find_steps(report)))
@@ -124,12 +124,12 @@ def _render_capture(capture: PathCapture) -> Iterator[RenderableType]:
     yield from (terminal.indent_lines(Text(note, "dim")) for note in capture.notes)
 
 
-def _render_way(report: PathReport) -> RenderableType:
-    way = terminal.Table.grid(padding=(0, 2, 0, 0))
+def _render_hops(report: PathReport) -> RenderableType:
+    table = terminal.Table.grid(padding=(0, 2, 0, 0))
     for hop in report.hops:
         name = Text.assemble((HOP_SYMBOLS[hop.state], HOP_STYLES.get(hop.state, UNKNOWN)), f" {name_hop(hop)}")
-        way.add_row(name, Text(hop.role, "dim"), describe_hop(report, hop))
-    return terminal.indent_lines(way)
+        table.add_row(name, Text(hop.role, "dim"), describe_hop(report, hop))
+    return terminal.indent_lines(table)
 
 
 def _render_steps(steps: Sequence[ManualStep]) -> Iterator[RenderableType]:

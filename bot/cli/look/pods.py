@@ -60,8 +60,8 @@ def pods(
 
     async def work() -> PodsReport:
         async with open_app(chosen, typed=target) as app:
-            with show_progress() as tell:
-                return await app.desk.pods(RunRequest(terminal_actor(), target), tell)
+            with show_progress() as on_progress:
+                return await app.desk.pods(RunRequest(terminal_actor(), target), on_progress)
 
     report = run_coroutine(work)
     if output is Format.JSON:
@@ -86,14 +86,14 @@ def _render_host(host: HostPods) -> list[RenderableType]:
         parts.append(_namespace_table(host))
     parts += [Text.assemble(("  ? ", "bold magenta"), line) for line in (*host.unread, *unexplained_probes(host))]
     parts += [
-        Text.assemble(("  ? ", "bold magenta"), format_unknown_cells(doubt)) for doubt in group_unknown_cells(host)
+        Text.assemble(("  ? ", "bold magenta"), format_unknown_cells(unknown)) for unknown in group_unknown_cells(host)
     ]
     return [*parts, Text("")]
 
 
 def _problem_lines(row: PodsRow) -> Iterator[Text]:
-    for hurt in row.hurts:
-        yield Text.assemble("  ", terminal.format_status(hurt.severity, row.label), f": {hurt.say}")
+    for problem in row.hurts:
+        yield Text.assemble("  ", terminal.format_status(problem.severity, row.label), f": {problem.say}")
     if row.hurts:
         yield Text(f"    {describe_processes(row)}", style="dim")
 

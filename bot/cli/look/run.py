@@ -68,13 +68,13 @@ def run(
     chosen = command_settings(inventory=inventory, playbooks=playbooks_dir, state=state, window=window)
     ask = RunRequest(terminal_actor(), target, tuple(playbooks or ()), parse_params(param or []))
 
-    unkept: list[str] = []
+    unsaved: list[str] = []
 
     async def work() -> tuple[Report, Mapping[str, str], Sequence[str]]:
         async with open_app(chosen, typed=target) as app:
-            app.annals.unkept = lambda _run, why: unkept.append(why)
-            with show_progress() as tell:
-                report = await app.desk.diagnose(ask, tell)
+            app.annals.unkept = lambda _run, why: unsaved.append(why)
+            with show_progress() as on_progress:
+                report = await app.desk.diagnose(ask, on_progress)
             idle = any(host.idle.keys() & set(ask.playbooks) for host in report.hosts)
             return report, await _find_approvers(app, report), app.inventory.notes if idle else ()
 
@@ -86,7 +86,7 @@ def run(
         terminal.stdout().print(shown, crop=False)
         for note in notes:  # a misspelt label is why nothing is expected of a host
             terminal.print_note(note)
-    for why in unkept:
+    for why in unsaved:
         terminal.print_error(f"this diagnosis is not in the store: {why}")
     raise typer.Exit(report_exit_status(report))
 

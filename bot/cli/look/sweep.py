@@ -148,26 +148,26 @@ async def _print_sweeps(chosen: Any, output: Format) -> int:
 
 
 async def _print_sweeps_of(chosen: Any, output: Format, *, create: bool = False) -> int:
-    async with _open_sweeps(chosen, create=create) as (app, rounds, _):
-        board = await rounds.list()
+    async with _open_sweeps(chosen, create=create) as (app, sweeps, _):
+        overview = await sweeps.list()
         if output is Format.JSON:
-            terminal.print_document(sweep_view.sweeps_document(board))
+            terminal.print_document(sweep_view.sweeps_document(overview))
         else:
-            terminal.stdout().print(sweep_view.render_sweeps(board, app.clock.now()))
-    return EXIT_USAGE if board.trouble else 0
+            terminal.stdout().print(sweep_view.render_sweeps(overview, app.clock.now()))
+    return EXIT_USAGE if overview.trouble else 0
 
 
 async def _pause_sweep(chosen: Any, name: str, seconds: int, why: str) -> int:
-    async with _open_sweeps(chosen, name, create=False) as (_, rounds, standing):
-        line = await rounds.pause(name, standing, seconds=seconds, why=why)
+    async with _open_sweeps(chosen, name, create=False) as (_, sweeps, requester):
+        line = await sweeps.pause(name, requester, seconds=seconds, why=why)
         until = format_utc(line.pause.until)
         terminal.stdout().print(Text(f"{name} is paused until {until}; `netdiag sweep {name} --resume` ends the pause"))
     return 0
 
 
 async def _resume_sweep(chosen: Any, name: str) -> int:
-    async with _open_sweeps(chosen, name, create=False) as (_, rounds, standing):
-        line = await rounds.resume(name, standing)
+    async with _open_sweeps(chosen, name, create=False) as (_, sweeps, requester):
+        line = await sweeps.resume(name, requester)
         ahead = f"; next run at {format_utc(line.next)}" if line.next else ""
         terminal.stdout().print(Text(f"{name} is resumed{ahead}"))
     return 0
@@ -176,11 +176,11 @@ async def _resume_sweep(chosen: Any, name: str) -> int:
 async def _run_once(chosen: Any, name: str, output: Format) -> int:
     from bot.engine.sweep.claimed_run import execute_claimed_run  # noqa: PLC0415
 
-    async with _open_sweeps(chosen, name) as (app, rounds, standing):
-        bench = replace(rounds.bench, plans=_SweepsWithoutChannels(rounds.bench.plans))
-        asked, fire = await replace(rounds, bench=bench).ask_now(name, standing)
-        with show_progress() as tell:
-            done = await execute_claimed_run(bench, asked, fire, tell)
+    async with _open_sweeps(chosen, name) as (app, sweeps, requester):
+        context = replace(sweeps.bench, plans=_SweepsWithoutChannels(sweeps.bench.plans))
+        asked, sweep_run = await replace(sweeps, bench=context).ask_now(name, requester)
+        with show_progress() as on_progress:
+            done = await execute_claimed_run(context, asked, sweep_run, on_progress)
         if done is None or done.digest is None:
             why = done.why if done is not None else "the store is not available; the next process will finish the run"
             terminal.print_error(f"{name}: {sanitize_text(why, 600)}")
@@ -202,23 +202,23 @@ async def _run_on_schedule(chosen: Any, name: str, output: Format) -> int:
     stop = asyncio.Event()
     for number in (signal.SIGINT, signal.SIGTERM):
         asyncio.get_running_loop().add_signal_handler(number, stop.set)
-    async with _open_sweeps(chosen, name) as (app, rounds, _):
+    async with _open_sweeps(chosen, name) as (app, sweeps, _):
         if await is_other_worker_alive(app.remedy):
             raise RequestError(
                 f"a bot already runs {name} on this store; `netdiag sweep {name} --once` runs it once here"
             )
-        bench = replace(rounds.bench, plans=_SweepsWithoutChannels(rounds.bench.plans))
+        context = replace(sweeps.bench, plans=_SweepsWithoutChannels(sweeps.bench.plans))
 
-        def told(sweep: Sweep, fire: SweepRun) -> None:
-            if fire.digest is not None:
-                _print_digest(sweep, fire.digest, output)
+        def told(sweep: Sweep, sweep_run: SweepRun) -> None:
+            if sweep_run.digest is not None:
+                _print_digest(sweep, sweep_run.digest, output)
             else:
-                terminal.print_error(f"{fire.sweep} {fire.phase}: {sanitize_text(fire.why, 600)}")
+                terminal.print_error(f"{sweep_run.sweep} {sweep_run.phase}: {sanitize_text(sweep_run.why, 600)}")
 
-        await _print_schedule(rounds, name)
+        await _print_schedule(sweeps, name)
         async with asyncio.TaskGroup() as tasks:
             loops = [
-                tasks.create_task(Scheduler(bench, only=name, told=told).run()),
+                tasks.create_task(Scheduler(context, only=name, told=told).run()),
                 tasks.create_task(_stop_when_served(app, name, stop)),
                 tasks.create_task(app.files.run(asyncio.Event())),
             ]
@@ -240,8 +240,8 @@ async def _stop_when_served(app: Any, name: str, stop: asyncio.Event) -> None:
                 return stop.set()
 
 
-async def _print_schedule(rounds: Any, name: str) -> None:
-    (line,) = [line for line in (await rounds.list()).sweeps if line.sweep.name == name]
+async def _print_schedule(sweeps: Any, name: str) -> None:
+    (line,) = [line for line in (await sweeps.list()).sweeps if line.sweep.name == name]
     if line.next is None:
         raise RequestError(f"{name} is disabled: `enabled: false` in {line.sweep.place}; --once runs it anyway")
     hold = f"; paused by {line.pause.by} until {format_utc(line.pause.until)}: {line.pause.why}" if line.pause else ""

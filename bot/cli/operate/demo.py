@@ -58,8 +58,8 @@ def demo(
     Example: netdiag demo --port 0 --open
     """
     base = load_settings({"state": state, "playbooks": playbooks}, shared=False)
-    calm = {"log_level": "warning"} if base.log_level == "info" else {}  # keeps the panel readable
-    configure_logging(base.model_copy(update=calm))
+    quiet = {"log_level": "warning"} if base.log_level == "info" else {}  # keeps the panel readable
+    configure_logging(base.model_copy(update=quiet))
     directory = base.state if state else base.state / "demo"
 
     async def work() -> None:
@@ -112,17 +112,19 @@ async def _run_slack_and_hosts(
     from netdiag_demo.slack import PEOPLE, LocalSlack, default_channels  # noqa: PLC0415
 
     reason = fleet_unavailable_reason()
-    sick = f"{PREFIX}node-3" if reason else "node-3"
-    rooms = [
-        replace(room, purpose=f"{sick} is broken: try `/netdiag {sick}`") if room.name == "netops" else room
-        for room in default_channels(PEOPLE)
+    faulty_host = f"{PREFIX}node-3" if reason else "node-3"
+    demo_channels = [
+        replace(channel, purpose=f"{faulty_host} is broken: try `/netdiag {faulty_host}`")
+        if channel.name == "netops"
+        else channel
+        for channel in default_channels(PEOPLE)
     ]
-    slack = await LocalSlack.start(port=port, rooms=rooms)
+    slack = await LocalSlack.start(port=port, rooms=demo_channels)
     try:
         people = {name: {"slack": slack.people[name]} for name in ("alice", "bob", "carol")}
         me = terminal_actor().id
         people.setdefault(me, {})["terminal"] = me
-        channels = {room.name: room.id for room in rooms}
+        channels = {channel.name: channel.id for channel in demo_channels}
         sweep = (datetime.now(UTC) + _FIRST_SWEEP).replace(second=0, microsecond=0)
         overrides = {
             "state": directory / "store",
@@ -138,7 +140,7 @@ async def _run_slack_and_hosts(
             "pid": os.getpid(),
             "state": str(directory / "store"),
             "replayed": reason,
-            "sick": sick,
+            "sick": faulty_host,
             "command": str(directory / COMMAND_FILE),
             "first_sweep": sweep.isoformat(),
         }
@@ -182,9 +184,9 @@ async def _run_demo(chosen: Any, story: dict[str, Any], directory: Path, *, open
     terminal.print_note("Starting the bot.")
     async with open_app(chosen) as app, asyncio.TaskGroup() as tasks:
         tasks.create_task(run_bot(app, stop=stop, ready=ready))
-        telling = tasks.create_task(announce())
+        announcer = tasks.create_task(announce())
         await stop.wait()
-        telling.cancel()
+        announcer.cancel()
 
 
 async def _report_clients(fleet: int, host: str) -> None:
@@ -216,12 +218,12 @@ def _ready_message(story: dict[str, Any]) -> RenderableType:
     """What to do next. Commands stand outside of the panel, each whole on its line, so that they can be copied."""
     from netdiag_demo.fleet.replay import format_notice  # noqa: PLC0415
 
-    sick, command = story["sick"], _demo_command(story["command"])
+    faulty_host, command = story["sick"], _demo_command(story["command"])
     sweep = datetime.fromisoformat(story["first_sweep"]).astimezone()
     text = Text.assemble(
-        (f"{sick} is broken: try ", "bold"), (f"/netdiag {sick}", "bold cyan"), "\n\n",
+        (f"{faulty_host} is broken: try ", "bold"), (f"/netdiag {faulty_host}", "bold cyan"), "\n\n",
         "1. Open  ", (story["url"], "bold cyan"), "\n",
-        "2. In #netops, as Alice, type  ", (f"/netdiag {sick}", "bold"), "  and open the thread.\n",
+        "2. In #netops, as Alice, type  ", (f"/netdiag {faulty_host}", "bold"), "  and open the thread.\n",
         "3. Approve the fix as Bob: switch users at the bottom left.\n",
         "   Nobody can approve their own request.\n",
         f"4. At {sweep:%H:%M}, a scheduled sweep checks all hosts and posts in #netops.\n\n",
@@ -229,7 +231,7 @@ def _ready_message(story: dict[str, Any]) -> RenderableType:
     )  # fmt: skip
     if story["replayed"]:
         text.append(f"\n\n{format_notice(story['replayed'])}", "yellow")
-    commands = (f"run {sick}", "changes list", f"timeline {sick}")
+    commands = (f"run {faulty_host}", "changes list", f"timeline {faulty_host}")
     return Group(
         Panel(text, title="netdiag demo is ready", expand=False),
         Text("From another terminal:", style="dim"),

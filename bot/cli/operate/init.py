@@ -109,8 +109,8 @@ def init(
     if any(map(explain_obstacle, changes)):
         show_changes(changes)
     write_changes(changes, yes=True)
-    _tell_files(changes)
-    _tell_host_setup(setup, listed)
+    _print_files(changes)
+    _print_host_setup(setup, listed)
     wanted = [name for name in (new if setup.listed.hosts and new else listed.hosts) if name not in missing]
     _run_doctor("all" if len(wanted) == len(listed.hosts) else ",".join(wanted) or "none", inventory, state, missing)
 
@@ -209,7 +209,7 @@ def _ask_channel(dialogue: Dialogue, given: str | None) -> str:
 # --- the end --------------------------------------------------------------------------------------------------------
 
 
-def _tell_files(changes: "Sequence[FileChange]") -> None:
+def _print_files(changes: "Sequence[FileChange]") -> None:
     terminal.print_line("")
     if not changes:
         terminal.print_line("nothing to write: all files are there")
@@ -217,7 +217,7 @@ def _tell_files(changes: "Sequence[FileChange]") -> None:
         terminal.print_line(f"{'wrote' if change.before is None else 'added to'} {change.path}")
 
 
-def _tell_host_setup(setup: "Setup", listed: Inventory) -> None:
+def _print_host_setup(setup: "Setup", listed: Inventory) -> None:
     """Print what the hosts need for netdiag's user: the line for sudo, and how it gets there."""
     from bot.app.first_day import NO_KEY, plan_logins, write_host_setup  # noqa: PLC0415
 

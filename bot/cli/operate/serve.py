@@ -60,11 +60,11 @@ def serve(inventory: InventoryOption = None, playbooks: PlaybooksOption = None, 
 
         loop.add_signal_handler(signal.SIGHUP, hang_up)
         async with asyncio.TaskGroup() as tasks:
-            life = tasks.create_task(report_life())  # from the start: the upgrade of a large store may take long
+            heartbeat = tasks.create_task(report_life())  # from the start: the upgrade of a large store may take long
             async with open_app(chosen, service=True) as app:
                 app.files.begin()
                 await run_bot(app, stop=stop, ready=ready, reload=reload)
-            life.cancel()
+            heartbeat.cancel()
 
     try:
         run_coroutine(work)

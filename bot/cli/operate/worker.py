@@ -25,8 +25,8 @@ def worker(inventory: InventoryOption = None, playbooks: PlaybooksOption = None)
         for number, event in ((signal.SIGINT, stop), (signal.SIGTERM, stop), (signal.SIGHUP, reload)):
             asyncio.get_running_loop().add_signal_handler(number, event.set)
         async with asyncio.TaskGroup() as tasks:
-            life = tasks.create_task(report_life())
+            heartbeat = tasks.create_task(report_life())
             await run_worker(chosen, stop, reload)
-            life.cancel()
+            heartbeat.cancel()
 
     run_coroutine(work)

@@ -79,9 +79,9 @@ def render_changes(
         host = Text(f"{sanitize_text(name_hosts(record.change))}:", style="bold", no_wrap=True)
         head.add_row(host, Text(f"{name_plan(record)}  ").append(words, style=STYLES.get(state, "dim")))
         lines.append(head)
-        told = "; ".join(_describe_people(record, state, policy, today))
+        people = "; ".join(_describe_people(record, state, policy, today))
         below = Table.grid(padding=(0, 2))
-        below.add_row(Text(record.change.id, no_wrap=True), told)
+        below.add_row(Text(record.change.id, no_wrap=True), people)
         lines.append(indent_lines(below))
     return Group(*lines)
 

@@ -21,8 +21,8 @@ def print_counts(thing: CountedThing, target: str, output: Format, **places: Pat
 
     async def work() -> CountsReport:
         async with open_app(command_settings(**places), typed=target) as app:
-            with show_progress() as tell:
-                return await app.desk.count(thing, RunRequest(terminal_actor(), target), tell)
+            with show_progress() as on_progress:
+                return await app.desk.count(thing, RunRequest(terminal_actor(), target), on_progress)
 
     report = run_coroutine(work)
     if output is Format.JSON:

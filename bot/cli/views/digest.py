@@ -52,25 +52,25 @@ def render_digest(told: Digest, sweep: Sweep) -> RenderableType:
     return Group(*parts)
 
 
-def _header_lines(told: Digest, sweep: Sweep) -> Iterator[RenderableType]:
+def _header_lines(digest: Digest, sweep: Sweep) -> Iterator[RenderableType]:
     title = sanitize_text(sweep.title or sweep.name, 80)
-    when = f"{format_utc(told.due)}, {told.seconds:.1f} s"
-    yield Text.assemble((title, "bold"), f"  {summarize_news(told)}", (f"  {when}", "dim"))
-    first = ", first run of this sweep" if told.before is None else ""
-    yield indent_lines(Text(f"{count_hosts(told)}{first}"))
-    for line in told.missed:
+    when = f"{format_utc(digest.due)}, {digest.seconds:.1f} s"
+    yield Text.assemble((title, "bold"), f"  {summarize_news(digest)}", (f"  {when}", "dim"))
+    first = ", first run of this sweep" if digest.before is None else ""
+    yield indent_lines(Text(f"{count_hosts(digest)}{first}"))
+    for line in digest.missed:
         yield indent_lines(Text.assemble(("▲ ", "bold yellow"), sanitize_text(line, 600)))
     yield Text("")
 
 
-def _news_section(told: Digest, news: NewsKind) -> list[RenderableType]:
+def _news_section(digest: Digest, news: NewsKind) -> list[RenderableType]:
     items = sorted(
-        (item for item in told.items if item.news is news),
+        (item for item in digest.items if item.news is news),
         key=lambda item: (SEVERITY_RANK[item.severity], -len(item.places)),
     )
     if not items:
         return []
-    lines = [indent_lines(line) for item in items for line in _item_lines(item, told.due)]
+    lines = [indent_lines(line) for item in items for line in _item_lines(item, digest.due)]
     return [Text(HEADINGS[news], style="bold"), *lines, Text("")]
 
 
@@ -113,11 +113,11 @@ def _harm_line(severity: Severity, where: str, harm: str, small: str, *, alone: 
     return Text.assemble((f"{mark} ", style), (where, "bold"), said, (small, "dim"))
 
 
-def _open_section(told: Digest) -> list[RenderableType]:
-    if not told.open:
+def _open_section(digest: Digest) -> list[RenderableType]:
+    if not digest.open:
         return []
-    ordered = sorted(told.open, key=lambda one: (SEVERITY_RANK[one.severity], -len(one.hosts)))
-    return [Text("Still open", style="bold"), *(indent_lines(_open_line(one, told.due)) for one in ordered), Text("")]
+    ordered = sorted(digest.open, key=lambda one: (SEVERITY_RANK[one.severity], -len(one.hosts)))
+    return [Text("Still open", style="bold"), *(indent_lines(_open_line(one, digest.due)) for one in ordered), Text("")]
 
 
 def _open_line(one: OpenCause, now: datetime) -> Text:
@@ -131,21 +131,21 @@ def _open_line(one: OpenCause, now: datetime) -> Text:
     )
 
 
-def _unknown_section(blinds: Sequence[UnknownHosts], sighted: Sequence[str]) -> list[RenderableType]:
-    if not blinds and not sighted:
+def _unknown_section(unknown_groups: Sequence[UnknownHosts], readable_again: Sequence[str]) -> list[RenderableType]:
+    if not unknown_groups and not readable_again:
         return []
     mark, style = STATUS_STYLES[Status.UNKNOWN]
     lines: list[RenderableType] = []
-    for blind in sorted(blinds, key=lambda one: (not one.whole, not one.news, -len(one.hosts))):
-        what = f"{format_count(len(blind.hosts), 'host')} not read" if blind.whole else "some checks undecided"
-        said = Text.assemble((f"{mark} ", style), ("new: " if blind.news else "", "bold"), what)
+    for unknown in sorted(unknown_groups, key=lambda one: (not one.whole, not one.news, -len(one.hosts))):
+        what = f"{format_count(len(unknown.hosts), 'host')} not read" if unknown.whole else "some checks undecided"
+        said = Text.assemble((f"{mark} ", style), ("new: " if unknown.news else "", "bold"), what)
         said.append(
-            f"  {format_first_names([sanitize_text(host, 80) for host in blind.hosts], MAX_HOSTS)}: "
-            f"{sanitize_text(blind.reason, 300)}"
+            f"  {format_first_names([sanitize_text(host, 80) for host in unknown.hosts], MAX_HOSTS)}: "
+            f"{sanitize_text(unknown.reason, 300)}"
         )
         lines.append(indent_lines(said))
-    if sighted:
-        names = format_first_names([sanitize_text(host, 80) for host in sighted], MAX_HOSTS)
+    if readable_again:
+        names = format_first_names([sanitize_text(host, 80) for host in readable_again], MAX_HOSTS)
         lines.append(indent_lines(Text.assemble(("✔ ", "green"), "can be read again  ", names)))
     return [Text("Unknown", style="bold"), *lines, Text("")]
 
@@ -175,9 +175,9 @@ def _suppressed_line(why: str, count: int) -> Text:
     return Text(f"{format_count(count, 'finding')}: {sanitize_text(why, 300)}", style="dim")
 
 
-def _history_grid(told: Digest) -> Iterator[RenderableType]:
+def _history_grid(digest: Digest) -> Iterator[RenderableType]:
     """The heat map: the last runs of each host that was not ok in one of them, oldest run first."""
-    rows = [(host, row) for host, row in told.grid.items() if any(status is not Status.OK for status in row)]
+    rows = [(host, row) for host, row in digest.grid.items() if any(status is not Status.OK for status in row)]
     if not rows or all(len(row) < 2 for _, row in rows):  # noqa: PLR2004 - one run is no history
         return
     yield Text(f"The last {max(len(row) for _, row in rows)} runs, newest on the right", style="bold")

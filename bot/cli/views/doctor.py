@@ -31,11 +31,11 @@ def render_findings(findings: Sequence[DoctorFinding], now: datetime | None = No
     shown = sorted(_join_hosts(findings), key=lambda item: order.index(item.state))
     width = max((len(sanitize_text(item.about, 40)) for item in shown), default=0)
     lines: list[RenderableType] = []
-    told: set[str] = set()
+    printed: set[str] = set()
     for item in shown:
-        once = replace(item, remedy="", command="") if item.command and item.command in told else item
+        once = replace(item, remedy="", command="") if item.command and item.command in printed else item
         lines += _render_finding(once, width, now)
-        told.add(item.command)
+        printed.add(item.command)
     return Group(*lines, Text(), _sum_up(findings))
 
 
@@ -43,10 +43,10 @@ def _join_hosts(findings: Sequence[DoctorFinding]) -> Iterable[DoctorFinding]:
     well = [item for item in findings if item.check == "hosts" and item.state == "ok"]
     if len(well) <= HOSTS_SHOWN:
         return findings
-    told = (
+    summary = (
         f"{format_count(len(well), 'host')} can be read and changed: {format_first_names([one.about for one in well])}"
     )
-    return [*(item for item in findings if item not in well), DoctorFinding("hosts", "ok", told)]
+    return [*(item for item in findings if item not in well), DoctorFinding("hosts", "ok", summary)]
 
 
 def _render_finding(item: DoctorFinding, width: int, now: datetime | None) -> Iterator[RenderableType]:
@@ -77,9 +77,9 @@ def _sum_up(findings: Sequence[DoctorFinding]) -> Text:
     ]
     if not parts:
         return Text("✔ No faults.", style="bold green")
-    told = Text()
+    summary = Text()
     for words, items, state in parts:
-        told.append("; " if told else "")
-        told.append(f"{STATE_STYLES[state][0]} {words}", style=STATE_STYLES[state][1])
-        told.append(f": {format_first_names(list(dict.fromkeys(sanitize_text(item.about, 40) for item in items)))}")
-    return told
+        summary.append("; " if summary else "")
+        summary.append(f"{STATE_STYLES[state][0]} {words}", style=STATE_STYLES[state][1])
+        summary.append(f": {format_first_names(list(dict.fromkeys(sanitize_text(item.about, 40) for item in items)))}")
+    return summary

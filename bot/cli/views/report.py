@@ -13,7 +13,7 @@ from rich.text import Text
 from bot.cli.terminal import STATUS_STYLES, Table, command_line, format_status, indent_lines
 from bot.core.audit import format_command
 from bot.core.change.wording import describe_fix
-from bot.core.report import order as outline
+from bot.core.report import order
 from bot.core.report.report import (
     Finding,
     HostReport,
@@ -52,12 +52,12 @@ def render_report(
     somebody asked for: it is told where nothing of them applies.
     """
     who = approvers or {}
-    hosts = outline.sort_worst_first(answer.hosts)
-    telling = [host for host in hosts if host.status is not Status.OK or host.findings]
-    quiet = [host for host in hosts if host not in telling]
+    hosts = order.sort_worst_first(answer.hosts)
+    notable = [host for host in hosts if host.status is not Status.OK or host.findings]
+    quiet = [host for host in hosts if host not in notable]
     parts: list[RenderableType] = [*_fleet_summary(answer)] if len(hosts) > 1 else []
-    detailed = len([host for host in telling if host.findings]) <= MAX_DETAILED_HOSTS
-    for host in telling:
+    detailed = len([host for host in notable if host.findings]) <= MAX_DETAILED_HOSTS
+    for host in notable:
         parts.extend(_host_section(answer, host, pages if detailed else None, detailed=detailed, whole=whole, who=who))
         parts.append(Text(""))
     if not detailed:
@@ -65,28 +65,28 @@ def render_report(
     parts += _healthy_hosts(answer, [host for host in quiet if host.healthy], whole=whole)
     parts += _unchecked_hosts([host for host in quiet if not host.healthy and not host.idle.keys() & set(named)])
     parts += _idle_playbooks(hosts, named)
-    parts += (Text(f"· {sanitize_text(told, 1_000)}", style="dim") for told in outline.describe_overrides(answer))
+    parts += (Text(f"· {sanitize_text(override, 1_000)}", style="dim") for override in order.describe_overrides(answer))
     return Group(*parts)
 
 
 def _fleet_summary(answer: Report) -> Iterator[RenderableType]:
     """Summarise all hosts in a few lines: each cause once, with its hosts."""
-    short = outline.summarise_report(answer)
-    head = Text.assemble((format_count(len(answer.hosts), "host"), "bold"), f": {outline.count_by_status(answer)}")
+    short = order.summarise_report(answer)
+    head = Text.assemble((format_count(len(answer.hosts), "host"), "bold"), f": {order.count_by_status(answer)}")
     yield head.append(f"  {answer.seconds:.1f} s", style="dim")
     for lead in short.causes:
         if lead.severity is not Severity.INFO:
             yield indent_lines(_cause_line(lead))
-    for doubt in short.unknown:
-        yield indent_lines(_unknown_line(doubt, f"on {_format_hosts(doubt.hosts)}: "))
+    for unknown in short.unknown:
+        yield indent_lines(_unknown_line(unknown, f"on {_format_hosts(unknown.hosts)}: "))
     yield Text("")
 
 
 def _cause_line(lead: RootCause) -> Text:
     """`✖ node-3: what clients suffer  finding-id`. Without a harm, the summary of the finding."""
     where = _format_hosts(lead.hosts) + (f" ({lead.places} places)" if lead.places > len(lead.hosts) else "")
-    told = sanitize_text(lead.harm or lead.summary, 300)
-    said = f": {told}  " if len(lead.hosts) == 1 else f", such as: {told}  "
+    impact = sanitize_text(lead.harm or lead.summary, 300)
+    said = f": {impact}  " if len(lead.hosts) == 1 else f", such as: {impact}  "
     mark, style = STATUS_STYLES[lead.severity]
     return Text.assemble((f"{mark} ", style), (where, "bold"), said, (lead.id, "dim"))
 
@@ -99,7 +99,7 @@ def _format_hosts(names: Sequence[str]) -> str:
 def _host_section(
     answer: Report, host: HostReport, pages: str | None, *, detailed: bool, whole: bool, who: Mapping[str, str]
 ) -> Iterator[RenderableType]:
-    roots = outline.root_causes(host)
+    roots = order.root_causes(host)
     yield _host_header(host, roots)
     if host.failure:
         yield indent_lines(
@@ -107,8 +107,8 @@ def _host_section(
         )
         yield indent_lines(Text(f"→ {sanitize_text(host.failure.remedy, 600)}", style="dim"))
         return
-    grave = [finding for finding in roots if finding.severity is not Severity.INFO]
-    groups = outline.group_same_findings(grave)
+    serious = [finding for finding in roots if finding.severity is not Severity.INFO]
+    groups = order.group_same_findings(serious)
     listed = not detailed or (
         len(groups) > 1 and len(answer.hosts) == 1
     )  # with several hosts the summary lists all causes
@@ -120,13 +120,13 @@ def _host_section(
     else:
         yield from (indent_lines(_fix_line(proposal), 2) for proposal in host.proposals if not proposal.refused)
     minor = [finding for finding in roots if finding.severity is Severity.INFO]
-    for group in outline.group_same_findings(minor):
+    for group in order.group_same_findings(minor):
         yield indent_lines(_finding_line(group))
         if detailed and group[0].short:
             yield indent_lines(Text(sanitize_text(group[0].short, 600), style="dim"), 2)
-    doubts = outline.reasons_for_unknown(host)
-    yield from (indent_lines(_unknown_line(doubt)) for doubt in doubts)
-    if doubts and host.not_root:
+    unknowns = order.reasons_for_unknown(host)
+    yield from (indent_lines(_unknown_line(unknown)) for unknown in unknowns)
+    if unknowns and host.not_root:
         yield indent_lines(Text(f"→ read without root: {sanitize_text(host.not_root, 600)}", style="dim"))
     if detailed or whole:
         yield from _healthy_line(answer, host, whole=whole)
@@ -134,10 +134,10 @@ def _host_section(
 
 def _host_header(host: HostReport, roots: Sequence[Finding]) -> Text:
     head = Text.assemble((sanitize_text(host.host), "bold"), "  ", format_status(host.status))
-    folded = sum(len(outline.symptoms_of(host, root)) for root in roots)
+    folded = sum(len(order.symptoms_of(host, root)) for root in roots)
     fixes = sum(not proposal.refused for proposal in host.proposals)
-    grave = len(outline.group_same_findings([root for root in roots if root.severity is not Severity.INFO]))
-    said = [format_count(grave, "cause")] if grave > 1 else []
+    serious = len(order.group_same_findings([root for root in roots if root.severity is not Severity.INFO]))
+    said = [format_count(serious, "cause")] if serious > 1 else []
     said += [f"{format_count(folded, 'symptom')} explained"] if folded else []
     said += [f"{fixes} fix{'es' * (fixes != 1)} proposed"] if fixes else []
     said += [f"{host.seconds:.1f} s"] if host.seconds else []
@@ -172,14 +172,14 @@ def _cause_details(
         cause = finding.short or finding.cause
         if cause and (not number or cause != (group[0].short or group[0].cause)):
             yield indent_lines(Text(sanitize_text(cause, 1200)), 2)
-        for proposal in outline.proposals_for(host, finding):
+        for proposal in order.proposals_for(host, finding):
             yield from proposal_lines(proposal, who.get(proposal.change, ""))
-        for proposal in outline.proposals_fixing_both(host, finding):
+        for proposal in order.proposals_fixing_both(host, finding):
             yield indent_lines(Text.assemble(("fix  ", "bold cyan"), f"{proposal.change} above also applies here"), 2)
         yield from _manual_steps(finding.by_hand)
         if finding.evidence:
             yield indent_lines(_evidence_line(finding, None if whole else MAX_EVIDENCE), 2)
-        folded = outline.symptoms_of(host, finding)
+        folded = order.symptoms_of(host, finding)
         if folded:
             names = format_first_names(list(dict.fromkeys(part.id for part in folded)), MAX_NAMES)
             yield indent_lines(Text(f"explains {format_count(len(folded), 'more finding')}: {names}", style="dim"), 2)
@@ -193,7 +193,7 @@ def _cause_details(
 
 def _evidence_line(finding: Finding, most: int | None) -> Text:
     """The evidence in one paragraph: `Dropped: 496 connections a second · Waiting: 129 connections`."""
-    line, found = Text(), outline.describe_evidence(finding)
+    line, found = Text(), order.describe_evidence(finding)
     for label, value in found[:most]:
         line.append(" · " if line else "", style="dim")
         line.append(f"{sanitize_text(label)}: ", style="dim").append(sanitize_text(value, 400))
@@ -207,7 +207,7 @@ def _manual_steps(steps: Sequence[ManualStep]) -> Iterator[RenderableType]:
         yield indent_lines(Text("by hand", style="bold cyan"), 2)
     for number, step in enumerate(steps, start=1):
         line = Table.grid(padding=(0, 1, 0, 0))
-        line.add_row(f"{number}.", sanitize_text(outline.describe_step(step), 700))
+        line.add_row(f"{number}.", sanitize_text(order.describe_step(step), 700))
         yield indent_lines(line, 2)
         if step.run:
             yield command_line(step.run, 7)
@@ -234,14 +234,14 @@ def proposal_lines(proposal: Proposal, approvers: str = "") -> Iterator[Renderab
     yield indent_lines(Text.assemble(("fix  ", "bold cyan"), (_name_fix(proposal), "bold")), 2)
     yield from (indent_lines(Text(sanitize_text(said, 1_000)), 4) for said in (proposal.does, proposal.say) if said)
     undo = "can be undone" if proposal.reversible else "cannot be undone"
-    told = (
+    details = (
         ("", f"{proposal.risk} risk: {proposal.impact}; {undo}"),
         ("does not fix: ", proposal.not_fixed),
         ("not persistent: ", proposal.keep),
         ("then: ", "" if proposal.following else proposal.next_step),
         ("approved by ", ", ".join(proposal.approved_by)),
     )
-    for label, words in told:
+    for label, words in details:
         if words:
             yield indent_lines(Text(f"{label}{sanitize_text(words, 600)}", style="dim"), 4)
     for argv in proposal.commands:
@@ -250,16 +250,16 @@ def proposal_lines(proposal: Proposal, approvers: str = "") -> Iterator[Renderab
     yield indent_lines(Text.assemble(f"{needed}: ", (f"netdiag approve {proposal.change}", "bold")), 4)
 
 
-def _unknown_line(doubt: UnknownReason, where: str = "") -> Text:
+def _unknown_line(unknown: UnknownReason, where: str = "") -> Text:
     """`? 9 checks unknown: needs root: a, b, c and 6 more`. Clear ones found nothing where they could look."""
-    what = [format_count(len(doubt.checks), "check")] if doubt.checks else []
-    what += [f"probe {format_first_names(doubt.probes, 4)}"] if doubt.probes else []
+    what = [format_count(len(unknown.checks), "check")] if unknown.checks else []
+    what += [f"probe {format_first_names(unknown.probes, 4)}"] if unknown.probes else []
     said = " and ".join(what) or "unknown"
     line = Text.assemble(
-        format_status(Status.UNKNOWN, f"{said} well as far as can be seen" if doubt.clear else said), f"  {where}"
+        format_status(Status.UNKNOWN, f"{said} well as far as can be seen" if unknown.clear else said), f"  {where}"
     )
-    line.append(sanitize_text(doubt.reason, 400))
-    return line.append(f"  ({format_first_names(doubt.checks)})", style="dim") if doubt.checks else line
+    line.append(sanitize_text(unknown.reason, 400))
+    return line.append(f"  ({format_first_names(unknown.checks)})", style="dim") if unknown.checks else line
 
 
 def _healthy_line(answer: Report, host: HostReport, *, whole: bool) -> Iterator[RenderableType]:
@@ -267,7 +267,7 @@ def _healthy_line(answer: Report, host: HostReport, *, whole: bool) -> Iterator[
     if host.healthy:
         names = f": {format_first_names(host.healthy, MAX_NAMES)}" if len(host.healthy) <= MAX_NAMES else ""
         if whole and not names:
-            names = f": all of {format_first_names(outline.playbooks_without_findings(answer, host), 100)}"
+            names = f": all of {format_first_names(order.playbooks_without_findings(answer, host), 100)}"
         rest = "" if whole or not host.not_applicable else f", {len(host.not_applicable)} do not apply"
         yield indent_lines(Text(f"✔ {format_count(len(host.healthy), 'check')} healthy{names}{rest}", style="dim"))
     if whole:

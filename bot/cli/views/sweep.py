@@ -74,12 +74,12 @@ def _format_last_run(line: SweepStatus, now: datetime) -> Text:
 def describe_result(fire: SweepRun) -> str:
     """The result of a run in words."""
     if fire.digest is not None:
-        sick = {status: number for status, number in fire.digest.hosts.items() if number and status != "ok"}
-        hosts = ", ".join(f"{number} {status}" for status, number in sick.items())
-        untold = "; not posted yet" if fire.phase is RunPhase.JUDGED else ""
+        unhealthy = {status: number for status, number in fire.digest.hosts.items() if number and status != "ok"}
+        hosts = ", ".join(f"{number} {status}" for status, number in unhealthy.items())
+        unposted = "; not posted yet" if fire.phase is RunPhase.JUDGED else ""
         return (
             f"{summarize_news(fire.digest)} "
-            f"({hosts or format_count(sum(fire.digest.hosts.values()), 'host') + ' ok'}){untold}"
+            f"({hosts or format_count(sum(fire.digest.hosts.values()), 'host') + ' ok'}){unposted}"
         )
     return f"{fire.phase}{': ' if fire.why else ''}{sanitize_text(fire.why, 160)}"
 
@@ -113,16 +113,16 @@ def _sweep_document(line: SweepStatus) -> dict[str, Any]:
     }
 
 
-def _run_fields(fire: SweepRun) -> Iterator[tuple[str, Any]]:
+def _run_fields(run: SweepRun) -> Iterator[tuple[str, Any]]:
     yield from (
-        ("due", format_timestamp(fire.due)),
-        ("phase", str(fire.phase)),
-        ("run", fire.run or None),
-        ("why", fire.why),
+        ("due", format_timestamp(run.due)),
+        ("phase", str(run.phase)),
+        ("run", run.run or None),
+        ("why", run.why),
     )
-    yield from (("begun", _optional_timestamp(fire.begun)), ("ended", _optional_timestamp(fire.ended)))
-    if fire.digest is not None:
-        yield "hosts", {str(status): number for status, number in fire.digest.hosts.items()}
+    yield from (("begun", _optional_timestamp(run.begun)), ("ended", _optional_timestamp(run.ended)))
+    if run.digest is not None:
+        yield "hosts", {str(status): number for status, number in run.digest.hosts.items()}
 
 
 def _optional_timestamp(moment: datetime | None) -> str | None:

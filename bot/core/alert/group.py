@@ -229,7 +229,7 @@ def _current_group(
 
 
 def _new_alert_state(alert: Alert, route: AlertRoute, hosts: tuple[Host, ...] | str) -> AlertState:
-    trouble = hosts if isinstance(hosts, str) else ("" if route.diagnose else "its route disables diagnosis")
+    problem = hosts if isinstance(hosts, str) else ("" if route.diagnose else "its route disables diagnosis")
     return AlertState(
         key=alert.key,
         name=alert.name,
@@ -238,7 +238,7 @@ def _new_alert_state(alert: Alert, route: AlertRoute, hosts: tuple[Host, ...] | 
         firing=True,
         starts=alert.starts,
         hosts=() if isinstance(hosts, str) else tuple(host.name for host in hosts),
-        trouble=trouble,
+        trouble=problem,
     )
 
 

@@ -29,11 +29,11 @@ def format_alert_message(group: AlertGroup) -> tuple[str, Sequence[str]]:
     lines = [_alert_line(alert) for alert in alerts[:MAX_LINES]]
     left = max(0, len(alerts) - MAX_LINES) + group.more
     lines += [f"and {left} more alerts"] if left else []
-    troubles = Counter(alert.trouble for alert in alerts if alert.trouble)
-    for trouble, times in troubles.most_common(MAX_LINES):
-        lines.append(f"not diagnosed: {trouble}{f' ({times} alerts)' if times > 1 else ''}")
-    if len(troubles) > MAX_LINES:
-        lines.append(f"not diagnosed for {len(troubles) - MAX_LINES} more reasons")
+    problems = Counter(alert.trouble for alert in alerts if alert.trouble)
+    for problem, times in problems.most_common(MAX_LINES):
+        lines.append(f"not diagnosed: {problem}{f' ({times} alerts)' if times > 1 else ''}")
+    if len(problems) > MAX_LINES:
+        lines.append(f"not diagnosed for {len(problems) - MAX_LINES} more reasons")
     return title, (*lines, *_diagnosis_lines(group.looks))
 
 
@@ -41,10 +41,10 @@ def _diagnosis_lines(looks: Sequence[AlertDiagnosis]) -> Sequence[str]:
     """The newest diagnoses that fit into the message. The thread has all of them."""
     lines: list[str] = []
     for number, look in enumerate(reversed(looks)):
-        told = _outcome_lines(look)
-        if lines and len(lines) + len(told) > MAX_DIAGNOSIS_LINES:
+        outcome = _outcome_lines(look)
+        if lines and len(lines) + len(outcome) > MAX_DIAGNOSIS_LINES:
             return (f"{format_count(len(looks) - number, 'earlier look')}: in the thread", *lines)
-        lines[:0] = told
+        lines[:0] = outcome
     return lines
 
 

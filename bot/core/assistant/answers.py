@@ -82,7 +82,7 @@ def answer_diagnosis(report: Report) -> DiagnosisAnswer:
     shown, left_out = _cut_list(
         _put_each_first(found, ids), MAX_FAULTS, "faults", "ask about one host, or one playbook"
     )
-    unknown, unsaid = _cut_list(report.summary.unknown, MAX_ROWS, "reasons for what is unknown", "ask about one host")
+    unknown, omitted = _cut_list(report.summary.unknown, MAX_ROWS, "reasons for what is unknown", "ask about one host")
     return DiagnosisAnswer(
         run=report.run,
         status=report.summary.status,
@@ -99,7 +99,7 @@ def answer_diagnosis(report: Report) -> DiagnosisAnswer:
             for reason in unknown
         ),
         healthy=report.summary.checks,
-        left_out="; ".join(filter(None, (left_out, unsaid))),
+        left_out="; ".join(filter(None, (left_out, omitted))),
     )
 
 
@@ -235,16 +235,16 @@ def answer_history(past: HostHistory, measures: Sequence[MeasureHistory], titles
     )
 
 
-def _known_measure(course: MeasureHistory) -> KnownMeasure:
-    name, place = split_measure_key(course.curve.key)
-    ahead = course.ahead
+def _known_measure(series: MeasureHistory) -> KnownMeasure:
+    name, place = split_measure_key(series.curve.key)
+    ahead = series.ahead
     return KnownMeasure(
         id=name,
-        title=course.curve.title,
-        unit=course.curve.unit,
-        now=course.curve.points[-1].mean,
-        limit=course.limit,
-        per_hour=course.rate * 3600,
+        title=series.curve.title,
+        unit=series.curve.unit,
+        now=series.curve.points[-1].mean,
+        limit=series.limit,
+        per_hour=series.rate * 3600,
         confidence=ahead.confidence if ahead else "",
         soonest_seconds=ahead.soonest if ahead else None,
         latest_seconds=ahead.latest if ahead else None,

@@ -117,8 +117,10 @@ def collect_names(events: Iterable[AuditEvent]) -> LogNames:
         body = event.data.get("change")
         if event.kind == "ChangeProposed" and event.change and isinstance(body, Mapping):
             plan = body.get("plan")
-            told = plan if isinstance(plan, Mapping) else {}
-            changes[event.change] = name_change(told.get("title") or told.get("summary"), body.get("host"))
+            plan_fields = plan if isinstance(plan, Mapping) else {}
+            changes[event.change] = name_change(
+                plan_fields.get("title") or plan_fields.get("summary"), body.get("host")
+            )
             if ":" not in (requester := str(body.get("requester") or ":")):
                 people.setdefault(event.actor, requester)
         elif person := event.data.get("person"):
@@ -129,8 +131,8 @@ def collect_names(events: Iterable[AuditEvent]) -> LogNames:
 def list_changes(event: AuditEvent) -> frozenset[str]:
     """The ids of the changes that the sentence of an entry may name."""
     others = [event.change, *map(event.data.get, _OTHER_CHANGES)]
-    told = _CHANGE_ID.findall(str(event.data.get("reason")))
-    return frozenset(ident for ident in (*others, *told) if isinstance(ident, str) and ident)
+    ids = _CHANGE_ID.findall(str(event.data.get("reason")))
+    return frozenset(ident for ident in (*others, *ids) if isinstance(ident, str) and ident)
 
 
 def name_change(title: object, host: object) -> str:

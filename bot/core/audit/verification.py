@@ -88,11 +88,11 @@ class LogVerifier:
             return wrong
         signed = max(self._signed, default=0) if self._key is not None else 0
         anchored = max(self._outside, default=0)
-        doubt = self._explain_doubt(signed, anchored)
+        caveat = self._explain_caveat(signed, anchored)
         behind = self._next_number - 1 - max(signed, anchored)
         note = f"; the newest {behind} not signed yet" if behind > 0 else ""
-        reason = doubt or f"{self._count} entries in order{note}"
-        verdict = LogState.CANNOT_TELL if doubt else LogState.OK
+        reason = caveat or f"{self._count} entries in order{note}"
+        verdict = LogState.CANNOT_TELL if caveat else LogState.OK
         return Verification(verdict, reason, None, self._count, signed, anchored)
 
     @property
@@ -140,7 +140,7 @@ class LogVerifier:
                 return self._tampered_result(reason, end + 1)
         return None
 
-    def _explain_doubt(self, signed: int, anchored: int) -> str:
+    def _explain_caveat(self, signed: int, anchored: int) -> str:
         if self._count == 0:
             return "there are no entries: the log was never started, or all of it was deleted"
         if anchored or signed:

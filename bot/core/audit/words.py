@@ -99,18 +99,20 @@ def tell_entry(event: AuditEvent) -> tuple[tuple[str, tuple[str, ...]], ...]:
 
 def summarize_entry(event: AuditEvent) -> str:
     """What an entry says, in one line."""
-    told = (f"{label} {', '.join(lines)}".strip() for label, lines, brief in _fill_statements(event) if brief)
-    return sanitize_text("; ".join(told), MAX_SUMMARY)
+    statements = (f"{label} {', '.join(lines)}".strip() for label, lines, brief in _fill_statements(event) if brief)
+    return sanitize_text("; ".join(statements), MAX_SUMMARY)
 
 
 def _fill_statements(event: AuditEvent) -> list[tuple[str, tuple[str, ...], bool]]:
     known = STATEMENTS.get(event.kind, _FOR_CHANGES if event.change else ())
-    told = []
+    statements = []
     for statement in known:
         label, lines = fill_template(statement.label, event.data), fill_template(statement.template, event.data)
         if label is not None and lines is not None:
-            told.append((" ".join(label), lines, statement.brief))
-    return told or [(_clean_text(name), (_clean_text(value),), _is_short(value)) for name, value in event.data.items()]
+            statements.append((" ".join(label), lines, statement.brief))
+    return statements or [
+        (_clean_text(name), (_clean_text(value),), _is_short(value)) for name, value in event.data.items()
+    ]
 
 
 _FIELD = re.compile(r"\{([\w.]+)(?::(\w+))?\}")

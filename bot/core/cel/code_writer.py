@@ -17,7 +17,7 @@ from bot.core.cel.operations import BINARY, OWN, UNARY
 _JOINING = frozenset({"&&", "||", "exists", "all"})
 """What may have a value although a part of it has none."""
 _COMPARISONS = frozenset({"==", "!=", "<", "<=", ">", ">="})
-_TRUTHS = _COMPARISONS | {"&&", "||", "!x", "in", "startsWith", "endsWith", "contains", "matches"}
+_BOOLEAN_OPERATORS = _COMPARISONS | {"&&", "||", "!x", "in", "startsWith", "endsWith", "contains", "matches"}
 """The operators whose value is true or false."""
 _LOOPS = {
     "exists": operations.some_item,
@@ -123,7 +123,7 @@ class CodeWriter:
     def _write_condition(self, node: parser.Node) -> str:
         """Something that must be true or false."""
         code = self.write(node)
-        if _is_truth(node):
+        if _is_boolean(node):
             return code
         name = self._name()
         return (
@@ -223,9 +223,9 @@ def _list_texts(node: parser.Node) -> tuple[str, ...]:
     return texts if len(texts) == len(items) else ()
 
 
-def _is_truth(node: parser.Node) -> bool:
+def _is_boolean(node: parser.Node) -> bool:
     """Whether the value is true or false, if there is one."""
-    return isinstance(node, parser.Call) and node.name in _TRUTHS
+    return isinstance(node, parser.Call) and node.name in _BOOLEAN_OPERATORS
 
 
 def is_part(node: parser.Node) -> bool:

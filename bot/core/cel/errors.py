@@ -74,20 +74,22 @@ def explain_errors(
     ]
     if any(what.startswith("Syntax error") or "reserved identifier" in what for what, _, _ in found):
         what, line, column = found[0]
-        return InvalidExpression(_explain_habit(source) or ExpressionError(_explain_syntax(what, source), line, column))
+        return InvalidExpression(
+            _explain_foreign_syntax(source) or ExpressionError(_explain_syntax(what, source), line, column)
+        )
     rows = source.split("\n")
     faults = []
     for what, line, column in found:
         rest = rows[line - 1][column - 1 :] if line <= len(rows) else ""
-        name, told = _explain_message(strip_status(what).removesuffix(" (in container '')"), names, fields, rest)
-        faults.append(ExpressionError(told, line, column, name))
+        name, explanation = _explain_message(strip_status(what).removesuffix(" (in container '')"), names, fields, rest)
+        faults.append(ExpressionError(explanation, line, column, name))
     if any(fault.name in _LOOPS for fault in faults):  # then the names of its items are unknown, too
         faults = [fault for fault in faults if not fault.name or fault.name in (*_LOOPS, *_ELSEWHERE)]
     return InvalidExpression(*(faults or [ExpressionError(strip_status(said.splitlines()[0]))]))
 
 
 _QUOTED = re.compile(r'"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'')
-_HABITS: tuple[tuple[re.Pattern[str], str], ...] = tuple(
+_FOREIGN_SYNTAX: tuple[tuple[re.Pattern[str], str], ...] = tuple(
     (re.compile(pattern), remedy)
     for pattern, remedy in (
         ("[\u201c-\u201f\u2018-\u201b\u00ab\u00bb]", "this quote is a typographic one: write \" or '"),
@@ -115,9 +117,9 @@ _HABITS: tuple[tuple[re.Pattern[str], str], ...] = tuple(
 """What people know from other languages, and how to write it here."""
 
 
-def _explain_habit(source: str) -> ExpressionError | None:
+def _explain_foreign_syntax(source: str) -> ExpressionError | None:
     code = _QUOTED.sub(lambda text: '"' + "_" * (len(text[0]) - 2) + '"', source)
-    for pattern, remedy in _HABITS:
+    for pattern, remedy in _FOREIGN_SYNTAX:
         if found := pattern.search(code):
             before = code[: found.start()]
             if remedy.startswith("write !") and not before.strip():

@@ -170,16 +170,18 @@ def _split_frame(stdout: bytes, nonce: str) -> list[list[str]] | NoAnswer:
 
 
 def _interpret_lines(lines: list[list[str]], status: int, plan: Plan) -> HostAnswer:  # noqa: PLR0911 - one return per word
-    *told, (label, word, *rest) = lines
+    *details, (label, word, *rest) = lines
     if label != "result" or _EXIT_STATUS.get(word) != status:
         return NoAnswer(f"the exit status {status} does not match the answer")
-    before, after = _check_results(told, "pre", plan.precondition), _check_results(told, "post", plan.verify)
+    before, after = _check_results(details, "pre", plan.precondition), _check_results(details, "post", plan.verify)
     match word:
         case "applied":
             return Applied(_require_all_hold(after, plan.verify))
         case "confirmed":
-            lasts = _check_results(told, "last", plan.lasts)
-            return Confirmed((*_require_all_hold(after, plan.verify), *lasts), _explain_fading(told, lasts, plan))
+            lasts = _check_results(details, "last", plan.lasts)
+            return Confirmed(
+                (*_require_all_hold(after, plan.verify), *lasts), _explain_not_persistent(details, lasts, plan)
+            )
         case "stale":
             return Stale(before)
         case "refused":
@@ -189,14 +191,14 @@ def _interpret_lines(lines: list[list[str]], status: int, plan: Plan) -> HostAns
             return AlreadySeen(_parse_ledger_state(rest[0]))
         case "failed":
             return FailedOnHost(
-                _FAILURE_REASONS[rest[0]], _failed_step_output(told), rest[1] == "restored", before or after
+                _FAILURE_REASONS[rest[0]], _failed_step_output(details), rest[1] == "restored", before or after
             )
         case "unverified":
             return Unverified(after)
         case "underway":
             return UnderWay(int(rest[0]))
-    lasts = _check_results(told, "last", plan.lasts)
-    return InquiryAnswer(_parse_ledger_state(rest[0]), ["armed", "yes"] in told, before, after, lasts)
+    lasts = _check_results(details, "last", plan.lasts)
+    return InquiryAnswer(_parse_ledger_state(rest[0]), ["armed", "yes"] in details, before, after, lasts)
 
 
 def _check_results(lines: list[list[str]], kind: str, checks: tuple[HostCheck, ...]) -> tuple[CheckResult, ...]:
@@ -218,7 +220,7 @@ def _require_all_hold(looks: tuple[CheckResult, ...], checks: tuple[HostCheck, .
     return looks
 
 
-def _explain_fading(lines: list[list[str]], lasts: tuple[CheckResult, ...], plan: Plan) -> str:
+def _explain_not_persistent(lines: list[list[str]], lasts: tuple[CheckResult, ...], plan: Plan) -> str:
     """Why the change will not survive a reboot; empty if it will, or if its plan does not say that it should."""
     ran = sum(line[0] == "lasting" for line in lines)
     wrong = [f"{look.about} is {look.printed!r}" for look in lasts if not look.holds]

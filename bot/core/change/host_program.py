@@ -70,7 +70,7 @@ def compose_confirm_program(change: Change, *, nonce: str, layout: HostLayout = 
     """
     plan = change.plan
     return _compose_program(
-        change, nonce, layout, _define_checks(plan), _define_lasts(plan), _define_lasting(plan), CONFIRM
+        change, nonce, layout, _define_checks(plan), _define_lasts(plan), _define_persistence(plan), CONFIRM
     )
 
 
@@ -201,7 +201,7 @@ def _define_lasts(plan: Plan) -> str:
     return _define_check_function("LASTS", "last", lasting_checks(plan))
 
 
-def _define_lasting(plan: Plan) -> str:
+def _define_persistence(plan: Plan) -> str:
     return _define_function(
         "LASTING",
         (f"act lasting {n} {_quote_argv(argv)} || return 1" for n, argv in enumerate(plan.lasting)),

@@ -12,7 +12,7 @@ from datetime import datetime
 from pydantic import BaseModel, ConfigDict
 
 from bot.core.audit import AuditEvent
-from bot.core.change import policy as access
+from bot.core.change import policy as policy_rules
 from bot.core.change.approval.record import ChangeRecord
 from bot.core.change.approval.transition_table import ChangeState
 from bot.core.change.approvers import Approver, name_approvers
@@ -111,7 +111,7 @@ def describe_standstill(
 
 
 def _list_missing(policy: Policy, clearing: tuple[str, ...]) -> tuple[Approver, ...]:
-    return name_approvers(policy, access.approver_groups(policy), clearing)
+    return name_approvers(policy, policy_rules.approver_groups(policy), clearing)
 
 
 def _hash(*parts: str) -> str:
@@ -122,7 +122,7 @@ def set_kill_switch(
     current: KillSwitch | None, standing: Standing, why: str, policy: Policy, now: datetime
 ) -> KillSwitchDecision:
     """Set the kill switch. Setting it again keeps the first reason and drops the requests to clear it."""
-    person = access.find_eligible_voter(policy, access.approver_groups(policy), standing)
+    person = policy_rules.find_eligible_voter(policy, policy_rules.approver_groups(policy), standing)
     if isinstance(person, PolicyDenial):
         return _refuse_switch(current, standing, now, person.reason)
     why = why.strip() or "no reason given"
@@ -139,7 +139,7 @@ def clear_kill_switch(
     current: KillSwitch | None, standing: Standing, policy: Policy, now: datetime
 ) -> KillSwitchDecision:
     """Ask to clear the kill switch. The last person that the policy requires clears it."""
-    person = access.find_eligible_voter(policy, access.approver_groups(policy), standing)
+    person = policy_rules.find_eligible_voter(policy, policy_rules.approver_groups(policy), standing)
     if isinstance(person, PolicyDenial):
         return _refuse_switch(current, standing, now, person.reason)
     if current is None:

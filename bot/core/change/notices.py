@@ -140,12 +140,14 @@ def find_due_step(record: ChangeRecord, state: NoticeState, rules: NoticeRules, 
     begun, end = parse_timestamp(record.change.created), parse_timestamp(record.change.expires)
     late = max(end - timedelta(seconds=rules.remind_before), begun + (end - begun) / 2)
     reminded = any(notice.step is NoticeStep.REMIND for notice in state.notices)
-    patience = timedelta(seconds=rules.next_after)
+    escalate_after = timedelta(seconds=rules.next_after)
     steps = {
         NoticeStep.ASK: not state.since,
         NoticeStep.MORE: len(record.votes) > state.votes,
         NoticeStep.REMIND: rules.remind_before > 0 and not reminded and now >= late,
-        NoticeStep.NEXT: rules.next_after > 0 and bool(state.since) and now >= parse_timestamp(state.since) + patience,
+        NoticeStep.NEXT: rules.next_after > 0
+        and bool(state.since)
+        and now >= parse_timestamp(state.since) + escalate_after,
     }
     return next((step for step, due in steps.items() if due), None)
 

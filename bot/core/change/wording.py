@@ -130,8 +130,8 @@ def describe_measures(
     proofs = [key for key, unit in units.items() if unit.proves and _are_numbers(before.get(key), after.get(key))]
     moved = [key for key in dict.fromkeys((*units, *before)) if _has_changed(before.get(key), after.get(key))]
     plain = {key: EvidenceUnit(label=key.replace("_", " ").capitalize()) for key in before}
-    told = {key: units.get(key) or plain[key] for key in (proofs or moved)[:MAX_MEASURES]}
-    return tuple((unit.label, _compare_measures(before[key], after[key], unit)) for key, unit in told.items())
+    selected = {key: units.get(key) or plain[key] for key in (proofs or moved)[:MAX_MEASURES]}
+    return tuple((unit.label, _compare_measures(before[key], after[key], unit)) for key, unit in selected.items())
 
 
 def spell_measure(value: Any, unit: str = "") -> str:

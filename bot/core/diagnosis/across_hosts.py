@@ -52,14 +52,14 @@ class _Others:
         if isinstance(others, Unknown):
             return others
         if self.check.same_moment and not any(self.here.meets(other) for other in others):
-            self.apart = [_tell_apart(other) for other in others]
-        told = []
+            self.apart = [_explain_incomparable(other) for other in others]
+        collected = []
         for other in (*others, *self.run.list_silent(self.check, self.here, others)):
             facts, reasons = _facts_of_other_host(self.check, self.here, other)
             said = {"host": other.host, "labels": dict(other.labels), "groups": list(other.member_of)}
-            told.append({**said, **facts})
+            collected.append({**said, **facts})
             self.unread += reasons
-        return told
+        return collected
 
 
 def evaluate_across_hosts(
@@ -91,7 +91,7 @@ def evaluate_across_hosts(
     return judgement
 
 
-def _tell_apart(other: KeptVisit) -> str:
+def _explain_incomparable(other: KeptVisit) -> str:
     return f"{other.host} was not read at the same time"
 
 
@@ -99,7 +99,7 @@ def _facts_of_other_host(check: FindingCheck, here: KeptVisit, other: KeptVisit)
     if isinstance(other.seen, Unknown):
         return {}, [other.seen.reason]
     if (check.match is None or check.same_moment) and not here.meets(other):
-        return {}, [_tell_apart(other)]
+        return {}, [_explain_incomparable(other)]
     found: dict[str, Any] = {}
     reasons = []
     for probe in check.across:

@@ -144,7 +144,7 @@ def list_names(check: FindingCheck) -> Iterable[str]:
         *(check.match or ()),
         *(condition.expression for condition in conditions if condition),
         *check.lets.values(), *check.scope.values(), *check.evidence.values(),
-        *(part for told in (check.say, check.because, *check.words.templates) for part in told.expressions),
+        *(part for template in (check.say, check.because, *check.words.templates) for part in template.expressions),
     ]  # fmt: skip
     for expression in expressions:
         if expression:

@@ -10,7 +10,7 @@ from typing import Any
 
 from bot.core.change.action import Action
 from bot.core.change.change import Plan
-from bot.core.docs import trend_pages as insight_pages
+from bot.core.docs import trend_pages
 from bot.core.docs.markdown import format_code, format_code_block, format_code_list, format_link, format_prose
 from bot.core.playbook.facts_catalogue import SAMPLED
 from bot.core.playbook.file_format import (
@@ -69,8 +69,8 @@ def render_pages(library: PageSources) -> Mapping[str, str]:
     for name, several in by_id.items():
         body = "\n".join(line for playbook, finding in several for line in _render_page(library, playbook, finding))
         found[f"{name}.md"] = f"{GENERATED_NOTICE}\n\n{body.rstrip()}\n"
-    for one in insight_pages.TREND_PAGES:
-        found[f"{one.id}.md"] = "\n".join((GENERATED_NOTICE, "", *insight_pages.render_page(one), ""))
+    for one in trend_pages.TREND_PAGES:
+        found[f"{one.id}.md"] = "\n".join((GENERATED_NOTICE, "", *trend_pages.render_page(one), ""))
     return found
 
 
@@ -95,7 +95,7 @@ def _render_index(library: PageSources) -> str:
             f"({_severity_levels(finding)})"
             for finding in playbook.findings
         ]
-    return "\n".join([*lines, *insight_pages.render_index()]) + "\n"
+    return "\n".join([*lines, *trend_pages.render_index()]) + "\n"
 
 
 def _render_page(library: PageSources, playbook: PlaybookSpec, finding: FindingSpec) -> Iterator[str]:
@@ -235,8 +235,10 @@ def _used_lets(lets: Mapping[str, str], conditions: Sequence[str]) -> set[str]:
 
 def _join_expressions(finding: FindingSpec) -> str:
     table = finding.severity
-    rungs = [table.critical, table.warning] if isinstance(table, SeverityTable) else []
-    return " ".join(part for part in (finding.each, finding.where, finding.when, *finding.let.values(), *rungs) if part)
+    thresholds = [table.critical, table.warning] if isinstance(table, SeverityTable) else []
+    return " ".join(
+        part for part in (finding.each, finding.where, finding.when, *finding.let.values(), *thresholds) if part
+    )
 
 
 def _render_parameter(name: str, spec: ParamSpec) -> str:
@@ -321,8 +323,8 @@ def _code_to_text(code: str) -> str:
     several = split_alternatives(code)
     if len(several) == 1:
         return several[0][1]
-    told = [value for _, value in several if value]
-    return told[0] if len(told) == 1 else f"({' | '.join(told)})"
+    values = [value for _, value in several if value]
+    return values[0] if len(values) == 1 else f"({' | '.join(values)})"
 
 
 def split_alternatives(code: str) -> Sequence[tuple[str, str]]:

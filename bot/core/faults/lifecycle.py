@@ -103,13 +103,20 @@ def observe_faults(report: HostReport, asked: CheckedScope, known: Iterable[Faul
     if report.failure is not None:
         reason = sanitize_text(report.failure.reason)
         where = unreadable_host_fingerprint(report.host)
-        sight = ObservedFault(where, HOST_UNREAD, NETDIAG_PLAYBOOK, Severity.WARNING, "Host could not be read", reason)
-        return Observation(report.host, {where: sight})
-    sights = {
-        sight.fingerprint: sight for sight in (*_observe_findings(report, asked), *_observe_unknown_checks(report))
+        observed = ObservedFault(
+            where, HOST_UNREAD, NETDIAG_PLAYBOOK, Severity.WARNING, "Host could not be read", reason
+        )
+        return Observation(report.host, {where: observed})
+    observed_faults = {
+        observed.fingerprint: observed
+        for observed in (*_observe_findings(report, asked), *_observe_unknown_checks(report))
     }
-    gone = (fault.fingerprint for fault in known if fault.fingerprint not in sights and _is_gone(fault, report, asked))
-    return Observation(report.host, sights, frozenset(gone))
+    gone = (
+        fault.fingerprint
+        for fault in known
+        if fault.fingerprint not in observed_faults and _is_gone(fault, report, asked)
+    )
+    return Observation(report.host, observed_faults, frozenset(gone))
 
 
 def _observe_findings(report: HostReport, asked: CheckedScope) -> Iterable[ObservedFault]:
@@ -135,18 +142,18 @@ def _observe_findings(report: HostReport, asked: CheckedScope) -> Iterable[Obser
 
 def _observe_unknown_checks(report: HostReport) -> Iterable[ObservedFault]:
     """One fault per reason why checks are unknown. Its parameters name the probes and playbooks that it depends on."""
-    books = {part.id: part.playbook for part in report.undecided}
+    playbook_of = {part.id: part.playbook for part in report.undecided}
     found: dict[str, tuple[str, dict[str, None], dict[str, None]]] = {}
-    for doubt in reasons_for_unknown(report):
-        reason = sanitize_text(doubt.reason)
+    for unknown in reasons_for_unknown(report):
+        reason = sanitize_text(unknown.reason)
         where = unknown_checks_fingerprint(report.host, reason)
         _, probes, playbooks = found.setdefault(where, (reason, {}, {}))
-        probes.update(dict.fromkeys(doubt.probes))
-        playbooks.update(dict.fromkeys(books[check] for check in doubt.checks))
+        probes.update(dict.fromkeys(unknown.probes))
+        playbooks.update(dict.fromkeys(playbook_of[check] for check in unknown.checks))
     for where, (reason, probes, playbooks) in found.items():
-        hangs = {"probes": " ".join(probes), "playbooks": " ".join(playbooks)}
+        depends_on = {"probes": " ".join(probes), "playbooks": " ".join(playbooks)}
         yield ObservedFault(
-            where, CHECKS_UNKNOWN, NETDIAG_PLAYBOOK, Severity.WARNING, "Checks are unknown", reason, params=hangs
+            where, CHECKS_UNKNOWN, NETDIAG_PLAYBOOK, Severity.WARNING, "Checks are unknown", reason, params=depends_on
         )
 
 
@@ -282,15 +289,15 @@ def update_removed_fault(fault: Fault, at: datetime) -> Fault:
     return fault.model_copy(update={"stage": FaultStage.LEFT, "streak": 1, "changes": changes, "flapping": False})
 
 
-def _required_observations(sight: ObservedFault, tuning: FaultTuning) -> int:
-    return max(tuning.open_after, UNKNOWN_AFTER) if sight.id == CHECKS_UNKNOWN else tuning.open_after
+def _required_observations(observed: ObservedFault, tuning: FaultTuning) -> int:
+    return max(tuning.open_after, UNKNOWN_AFTER) if observed.id == CHECKS_UNKNOWN else tuning.open_after
 
 
-def _check_severity_change(fault: Fault, sight: ObservedFault, tuning: FaultTuning) -> tuple[int, bool]:
+def _check_severity_change(fault: Fault, observed: ObservedFault, tuning: FaultTuning) -> tuple[int, bool]:
     """Count consecutive observations with another severity, and say whether they are enough to change it."""
-    if sight.severity is fault.severity:
+    if observed.severity is fault.severity:
         return 0, False
-    worse = SEVERITY_RANK[sight.severity] < SEVERITY_RANK[fault.severity]
+    worse = SEVERITY_RANK[observed.severity] < SEVERITY_RANK[fault.severity]
     enough = fault.shifting + 1 >= (tuning.open_after if worse else tuning.resolve_after)
     return (0 if enough else fault.shifting + 1), enough
 
@@ -324,19 +331,19 @@ def update_faults(
         here = by_host.setdefault(look_.host, {})
         for fingerprint in look_.gone & here.keys():
             here[fingerprint] = update_absent_fault(here[fingerprint], at, tuning)
-        for fingerprint, sight in look_.sights.items():
+        for fingerprint, observed in look_.sights.items():
             known_as = here.get(fingerprint)
             here[fingerprint] = update_seen_fault(
-                known_as, look_.host, _keep_known_cause(known_as, sight, look_, here), at, tuning
+                known_as, look_.host, _keep_known_cause(known_as, observed, look_, here), at, tuning
             )
     return tuple(fault for here in by_host.values() for fault in here.values())
 
 
 def _keep_known_cause(
-    known_as: Fault | None, sight: ObservedFault, seen_now: Observation, here: Mapping[str, Fault]
+    known_as: Fault | None, observed: ObservedFault, seen_now: Observation, here: Mapping[str, Fault]
 ) -> ObservedFault:
     """Keep a symptom under its known cause if this observation could not tell whether the cause is still present."""
-    if known_as is None or sight.under or not known_as.under or known_as.under in seen_now.sights:
-        return sight
+    if known_as is None or observed.under or not known_as.under or known_as.under in seen_now.sights:
+        return observed
     cause = here.get(known_as.under)
-    return sight if cause is None or cause.stage in ENDED_STAGES else replace(sight, under=known_as.under)
+    return observed if cause is None or cause.stage in ENDED_STAGES else replace(observed, under=known_as.under)

@@ -22,9 +22,9 @@ def add_typed_hosts(
     """
     added = {}
     for term in (term.strip().removeprefix("!").strip() for term in target.split(",")):
-        there = None if is_selector(term) or selects_any(inventory, term) else _parse_destination(term)
-        if there is not None and (any_word or _is_meant(there, aliases)):
-            added[term] = _make_host(inventory, term, there, user)
+        destination = None if is_selector(term) or selects_any(inventory, term) else _parse_destination(term)
+        if destination is not None and (any_word or _is_explicit_destination(destination, aliases)):
+            added[term] = _make_host(inventory, term, destination, user)
     return inventory.model_copy(update={"hosts": {**inventory.hosts, **added}}) if added else inventory
 
 
@@ -35,27 +35,27 @@ def _parse_destination(term: str) -> Destination | None:
         return None
 
 
-def _is_meant(there: Destination, aliases: Collection[str]) -> bool:
+def _is_explicit_destination(destination: Destination, aliases: Collection[str]) -> bool:
     """Whether this can be no name of the inventory."""
-    if there.user or there.port or there.host == LOCALHOST or there.host in aliases:
+    if destination.user or destination.port or destination.host == LOCALHOST or destination.host in aliases:
         return True
     try:
-        return bool(ip_address(there.host))
+        return bool(ip_address(destination.host))
     except ValueError:
         return False
 
 
-def _make_host(inventory: Inventory, term: str, there: Destination, user: str) -> Host:
+def _make_host(inventory: Inventory, term: str, destination: Destination, user: str) -> Host:
     """The host, named as typed. The inventory's settings count for a host that it has, as for `root@web1`."""
-    said: dict[str, Any] = {"user": there.user, "port": there.port}
+    said: dict[str, Any] = {"user": destination.user, "port": destination.port}
     given = {"name": term, **{key: value for key, value in said.items() if value}}
-    listed = inventory.hosts.get(there.host)
+    listed = inventory.hosts.get(destination.host)
     if listed is not None:
         return listed.model_copy(update=given)
     if term == LOCALHOST:
         return Host(name=term, address=term, transport=Transport.LOCAL)
-    host = Host(address=there.host, **given)
-    if there.user:
+    host = Host(address=destination.host, **given)
+    if destination.user:
         return host
     # a default, as for ssh: what its configuration says wins over it
     return Host.model_construct(_fields_set=set(host.model_fields_set), **{**dict(host), "user": user})

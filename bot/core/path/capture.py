@@ -60,8 +60,8 @@ class HostCapture:
         """How its clock differs from that of the host where the way begins; "" if it hardly does."""
         if abs(self.shift) < TOLD_FROM:
             return ""
-        way = "behind" if self.shift > 0 else "ahead"
-        return f"the clock of {self.name} is {abs(self.shift) / 1e9:.3f} s {way}, which is corrected"
+        direction = "behind" if self.shift > 0 else "ahead"
+        return f"the clock of {self.name} is {abs(self.shift) / 1e9:.3f} s {direction}, which is corrected"
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,15 +130,15 @@ def tell_packets(places: Sequence[HostCapture], legs: Collection[Leg]) -> Sequen
         return ["The hosts did not look at the same time, for one was busy. Ask again."]
     sent: dict[tuple[bool, str, str], list[int]] = defaultdict(list)
     for same in timely:
-        sent[_describe_fate(places, same)] += _list_sendings(same)
-    told = [
+        sent[_describe_packet(places, same)] += _list_send_times(same)
+    rows = [
         (well, min(times), f"{what}{_count_times(times)}. It {where}") for (well, what, where), times in sent.items()
     ]
-    told += [(False, at, words) for at, words in _find_silent_neighbours(places, seen)]
-    if not told:
+    rows += [(False, at, words) for at, words in _find_silent_neighbours(places, seen)]
+    if not rows:
         return ["No packet of it was seen" + ("." if places[0].unread else f": none leaves {places[0].name}.")]
-    begun = min(at for _, at, _ in told)
-    lines = [f"{(at - begun) / 1e9:.1f} s: {words}." for _, at, words in sorted(told)]
+    begun = min(at for _, at, _ in rows)
+    lines = [f"{(at - begun) / 1e9:.1f} s: {words}." for _, at, words in sorted(rows)]
     return [*lines[:MOST_LINES], *_find_silent_servers(places, [one for one in seen if one.packet.at < until])]
 
 
@@ -164,7 +164,7 @@ def _sort_sightings(same: Sequence[_Sighting]) -> Sequence[_Sighting]:
     return sorted(same, key=lambda one: (one.place if one.meaning.forth else -one.place, one.packet.at))
 
 
-def _list_sendings(same: Sequence[_Sighting]) -> Sequence[int]:
+def _list_send_times(same: Sequence[_Sighting]) -> Sequence[int]:
     """When it was sent: several times if nothing but the time tells its copies apart."""
     first = same[0]
     return [
@@ -174,7 +174,7 @@ def _list_sendings(same: Sequence[_Sighting]) -> Sequence[int]:
     ]
 
 
-def _describe_fate(places: Sequence[HostCapture], same: Sequence[_Sighting]) -> tuple[bool, str, str]:
+def _describe_packet(places: Sequence[HostCapture], same: Sequence[_Sighting]) -> tuple[bool, str, str]:
     """Whether a packet is as it should be, what it is and who sends it, and where it was last seen."""
     first, last = same[0], same[-1]
     begin, end, meaning = places[first.place], places[last.place], first.meaning
@@ -193,8 +193,8 @@ def _describe_fate(places: Sequence[HostCapture], same: Sequence[_Sighting]) -> 
     following = places[last.place + 1 :] if meaning.forth else places[: last.place][::-1]
     if end.role is not Role.DIRECTOR or not meaning.forth:
         following = following[:1]
-    if blind := " and ".join(place.name for place in following if place.unread):
-        return False, what, f"{where}, and {blind} did not look"
+    if unread := " and ".join(place.name for place in following if place.unread):
+        return False, what, f"{where}, and {unread} did not look"
     names = " or ".join(place.name for place in following)
     return not names, what, f"{where}, and is not seen on {names}" if names else where
 

@@ -82,15 +82,15 @@ def read_packet(packet: CapturedPacket, legs: Collection[Leg]) -> Meaning | None
         return None
 
 
-def _read_arp(told: bytes) -> Meaning:
-    asks = told[7] == 1
-    about = told[24:28] if asks else told[14:18]
-    return Meaning(ASK if asks else TELL, asks, (told,), detail=str(ipaddress.ip_address(about)))
+def _read_arp(headers: bytes) -> Meaning:
+    asks = headers[7] == 1
+    about = headers[24:28] if asks else headers[14:18]
+    return Meaning(ASK if asks else TELL, asks, (headers,), detail=str(ipaddress.ip_address(about)))
 
 
 def _read_ip(packet: CapturedPacket, legs: Collection[Leg]) -> Meaning | None:
-    told = packet.headers
-    source, to, protocol, rest, ident = _split_ip(told)
+    headers = packet.headers
+    source, to, protocol, rest, ident = _split_ip(headers)
     if protocol in (1, 58):
         return _read_icmp(protocol, source, rest, legs)
     if protocol not in (TCP, UDP):
@@ -103,7 +103,7 @@ def _read_ip(packet: CapturedPacket, legs: Collection[Leg]) -> Meaning | None:
         length = int.from_bytes(rest[4:6])
         return Meaning(DATAGRAM, forth, (forth, ident, length))
     sequence, flags = int.from_bytes(rest[4:8]), rest[13]
-    payload = packet.length - (len(told) - len(rest)) - (rest[12] >> 4) * 4
+    payload = packet.length - (len(headers) - len(rest)) - (rest[12] >> 4) * 4
     what = _name_segment(flags, payload)
     data = range(sequence, sequence + payload) if what == DATA else range(0)
     answered = int.from_bytes(rest[8:12])
@@ -131,11 +131,11 @@ def _read_icmp(protocol: int, source: str, rest: bytes, legs: Collection[Leg]) -
     return Meaning(ERROR, forth, (source, kind, code, ident, quoted[4:8]), detail=f'{source} says "{words}"')
 
 
-def _split_ip(told: bytes) -> tuple[str, str, int, bytes, int]:
+def _split_ip(headers: bytes) -> tuple[str, str, int, bytes, int]:
     """Source, destination, protocol, what follows the header, and the packet's number (IPv4 only)."""
-    if told[0] >> 4 == 6:  # noqa: PLR2004
-        source, to, protocol, length, ident = told[8:24], told[24:40], told[6], 40, 0
+    if headers[0] >> 4 == 6:  # noqa: PLR2004
+        source, to, protocol, length, ident = headers[8:24], headers[24:40], headers[6], 40, 0
     else:
-        source, to, protocol = told[12:16], told[16:20], told[9]
-        length, ident = (told[0] & 15) * 4, int.from_bytes(told[4:6])
-    return str(ipaddress.ip_address(source)), str(ipaddress.ip_address(to)), protocol, told[length:], ident
+        source, to, protocol = headers[12:16], headers[16:20], headers[9]
+        length, ident = (headers[0] & 15) * 4, int.from_bytes(headers[4:6])
+    return str(ipaddress.ip_address(source)), str(ipaddress.ip_address(to)), protocol, headers[length:], ident

@@ -27,8 +27,8 @@ def write_pcapng(places: Sequence[HostCapture], comment: str) -> bytes:
     ]
     for name, card in cards:
         head = struct.pack("<HHI", _LINKTYPE_LINUX_SLL, 0, 0)
-        told: Mapping[int, str | bytes] = {_NAME: f"{name} {card}", _RESOLUTION: b"\x09", _COMMENT: notes[name]}
-        blocks.append(_write_block(_INTERFACE, head, told))
+        options: Mapping[int, str | bytes] = {_NAME: f"{name} {card}", _RESOLUTION: b"\x09", _COMMENT: notes[name]}
+        blocks.append(_write_block(_INTERFACE, head, options))
     rows = [(packet.at, numbers[place.name, packet.card], packet) for place in places for packet in place.packets]
     for at, number, packet in sorted(rows, key=lambda row: row[:2]):
         link = _write_link_header(packet)
@@ -47,9 +47,9 @@ def _write_link_header(packet: CapturedPacket) -> bytes:
 
 
 def _write_block(kind: int, body: bytes, options: Mapping[int, str | bytes]) -> bytes:
-    told = b"".join(_write_options(options))
-    size = 12 + len(body) + len(told)
-    return struct.pack("<II", kind, size) + body + told + struct.pack("<I", size)
+    encoded = b"".join(_write_options(options))
+    size = 12 + len(body) + len(encoded)
+    return struct.pack("<II", kind, size) + body + encoded + struct.pack("<I", size)
 
 
 def _write_options(options: Mapping[int, str | bytes]) -> Iterator[bytes]:

@@ -90,22 +90,22 @@ def judge_path(question: PathQuestion, tried: Sequence[Tried], hops: Sequence[Pa
                 (", ", _describe_success(tried)) if answered else (": ", f"it connects, {_describe_success(tried)}")
             )
             parts = SummaryParts(headline=named, detail=detail, after_change=f"{named} now", separator=separator)
-            shown = tuple(hop.model_copy(update={"state": _without_blame(hop)}) for hop in hops)
+            shown = tuple(hop.model_copy(update={"state": _state_when_passing(hop)}) for hop in hops)
             return replace(verdict(PathStatus.OK, parts), hops=shown)
         where, cause, because = _explain(hops, certain=False)
         slow = f"but only after about {_say_seconds(median_high(good))}"
         detail = because or "the first packet is lost"
         parts = SummaryParts(headline=f"{named}, {slow}", detail=detail, after_change=f"{named} now, {slow}")
         return verdict(PathStatus.SLOW, parts, where, cause)
-    heard = any(one.outcome != "sent" for one in tried)
-    where, cause, because = _explain(hops if tried else _ignore_sources(hops), certain=not heard)
-    if cause is None and not heard:
+    got_response = any(one.outcome != "sent" for one in tried)
+    where, cause, because = _explain(hops if tried else _ignore_sources(hops), certain=not got_response)
+    if cause is None and not got_response:
         if question.port is None and arrives and all(map(_would_pass, hops)):
             detail = "as every host on the way says; nothing was sent"
             return verdict(
                 PathStatus.OK, SummaryParts(headline=named, detail=detail, after_change=f"{named} now", separator=", ")
             )
-        detail = "nothing refused the datagrams, and nothing answered them" if tried else _describe_doubt(hops)
+        detail = "nothing refused the datagrams, and nothing answered them" if tried else _describe_nat_caveat(hops)
         headline = f"it is unknown whether {named}"
         return verdict(
             PathStatus.UNKNOWN, SummaryParts(headline=headline, detail=detail, after_change=f"{headline} now")
@@ -180,7 +180,7 @@ def _find_misleading_name(hops: Sequence[PathHop], end: Finding) -> tuple[PathHo
     return next(((hop, one) for hop, one in names if one.scope["to"] == address), None)
 
 
-def _without_blame(hop: PathHop) -> HopState:
+def _state_when_passing(hop: PathHop) -> HopState:
     """The connection passes here, whatever else is odd on this host."""
     return HopState.OK if hop.state is HopState.BAD else hop.state
 
@@ -190,7 +190,7 @@ def _would_pass(hop: PathHop) -> bool:
     return hop.state is not HopState.UNKNOWN and all(one.severity is not Severity.CRITICAL for one in hop.details)
 
 
-def _describe_doubt(hops: Sequence[PathHop]) -> str:
+def _describe_nat_caveat(hops: Sequence[PathHop]) -> str:
     """What would stop a connection whose source is not translated."""
     found = ((hop, one) for hop in hops for one in hop.details if one.id in BY_SOURCE)
     hop, finding = next(found, (None, None))

@@ -137,17 +137,17 @@ class PlaybookCase(_CaseModel):
 
 def find_differences(report: HostReport, expected: ExpectedReport) -> Sequence[str]:
     """Return one line for each difference between a report and what the case expects; nothing when they match."""
-    told = [*_compare_findings(report, expected.findings)]
+    differences = [*_compare_findings(report, expected.findings)]
     if report.status is not expected.status:
-        told.append(f"status is {report.status}, not {expected.status}")
+        differences.append(f"status is {report.status}, not {expected.status}")
     undecided = {one.id: one.reason for one in report.undecided}
-    told += _compare_names("undecided", undecided, expected.undecided)
+    differences += _compare_names("undecided", undecided, expected.undecided)
     unknown = {one.probe: one.reason or "" for one in report.coverage if one.state != "ok"}
-    told += _compare_names("unknown", unknown, expected.unknown)
-    told += [line for measure in expected.measures for line in _compare_measure(report.measures, measure)]
+    differences += _compare_names("unknown", unknown, expected.unknown)
+    differences += [line for measure in expected.measures for line in _compare_measure(report.measures, measure)]
     if report.proposals:
-        told.append("the report has proposals, but a diagnosis must only make offers")
-    return told
+        differences.append("the report has proposals, but a diagnosis must only make offers")
+    return differences
 
 
 def _compare_names(what: str, found: Mapping[str, str], expected: Sequence[str]) -> Iterable[str]:

@@ -150,14 +150,14 @@ def bind_expected(
     if not playbook.expects:
         return given
     bound: dict[str, Any] = {name: given[name] for name in EXPECTED_SECTIONS if name in given}
-    strange = given.keys() - playbook.expected - set(EXPECTED_SECTIONS)
+    unexpected = given.keys() - playbook.expected - set(EXPECTED_SECTIONS)
     for name, spec in playbook.expects.items():
         if name in given:
             try:
                 bound[name] = convert_expected(name, spec, given[name])
             except RequestError as error:
                 return Unknown(f"{_place(places, name)}expect.{error}")
-        elif typo := get_close_matches(name, strange, n=1):
+        elif typo := get_close_matches(name, unexpected, n=1):
             return Unknown(f'{_place(places, typo[0])}no playbook reads expect.{typo[0]}; did you mean "{name}"?')
         elif spec.default is not None:
             bound[name] = convert_expected(name, spec, spec.default)
@@ -208,9 +208,9 @@ def _find_misspelt_labels(inventory: Inventory, playbooks: Iterable[Playbook]) -
                 yield InventoryFault(what, f'write "{near[0]}", or give the label to a host', wrong=True)
         for label, value in sorted(playbook.label_values):
             given = {host.labels[label] for host in inventory.hosts.values() if label in host.labels}
-            if value not in given and (slip := find_misspelt(value, given)):
+            if value not in given and (misspelt := find_misspelt(value, given)):
                 what = f'playbook {playbook.name} looks for {label}="{value}", which no host has'
-                yield InventoryFault(what, f'some have "{slip}": write both alike', wrong=True)
+                yield InventoryFault(what, f'some have "{misspelt}": write both alike', wrong=True)
 
 
 def _check_key(

@@ -199,11 +199,13 @@ def _name_type(hint: Any, *, many: bool = False) -> str:
     origin, args = get_origin(bare), get_args(bare)
     if isinstance(origin, type) and args:
         word, last = ("map", args[-1]) if issubclass(origin, Mapping) else ("list", args[0])
-        told = f"{word}{'s' * many}" if _find_model(last)[0] else f"{word}{'s' * many} of {_name_type(last, many=True)}"
+        description = (
+            f"{word}{'s' * many}" if _find_model(last)[0] else f"{word}{'s' * many} of {_name_type(last, many=True)}"
+        )
     else:
         scalars = [words[many] for kind, *words in _WORDS if isinstance(bare, type) and issubclass(bare, kind)]
-        told = scalars[0] if scalars else f"group{'s' * many}" if _find_model(bare)[0] else "any"
-    return f"{told.replace(' or ', ', ')} or null" if nullable else told
+        description = scalars[0] if scalars else f"group{'s' * many}" if _find_model(bare)[0] else "any"
+    return f"{description.replace(' or ', ', ')} or null" if nullable else description
 
 
 def _find_model(hint: Any) -> tuple[type[BaseModel] | None, str]:
@@ -253,8 +255,8 @@ def explain_items(facts: Sequence[Fact]) -> str:
     if not rest:
         return ""
     mark, name = ("[]", "as: x") if rest.startswith("]") else ("[key]", "as: [key, x]")
-    told = f"`{mark}` stands for any {'item of a list' if mark == '[]' else 'entry of a map'}"
-    return f"{told}. With `each: {items}` and `{name}`, write `x{rest.partition(']')[2]}`."
+    description = f"`{mark}` stands for any {'item of a list' if mark == '[]' else 'entry of a map'}"
+    return f"{description}. With `each: {items}` and `{name}`, write `x{rest.partition(']')[2]}`."
 
 
 def _to_line(text: str) -> str:

@@ -75,22 +75,22 @@ def describe_fault(detail: ErrorDetails, pattern: str | None = None, keys: Seque
     `pattern` is that of the text that belongs there, and `keys` are those of a mapping that may be there, too.
     """
     given, kind, about = detail["input"], detail["type"], detail.get("ctx", {})
-    told = "" if isinstance(given, dict | list) else f", not {json.dumps(given, ensure_ascii=False)[:60]}"
+    actual = "" if isinstance(given, dict | list) else f", not {json.dumps(given, ensure_ascii=False)[:60]}"
     if given is None:
-        told = ", but nothing is written here: add it, or take the key out"
+        actual = ", but nothing is written here: add it, or take the key out"
     if kind in CHOICES:
         *names, last = str(about["expected"]).replace("'", "").replace(" or ", ", ").split(", ")
         near = next((name for name in (*names, last) if isinstance(given, str) and name == given.lower()), "")
         if keys and not names:  # the only word is rarely what is meant
             names, last = [last], f"{{{', '.join(f'{key}: …' for key in keys)}}}"
-        return f"must be {', '.join(names)}{' or ' * bool(names)}{last}{told}{f': write {near}' if near else ''}"
+        return f"must be {', '.join(names)}{' or ' * bool(names)}{last}{actual}{f': write {near}' if near else ''}"
     asked = about.get("pattern", pattern) or ""
     if kind in {"string_pattern_mismatch", "string_type"} and asked in _PATTERNS:
-        return _PATTERNS[asked] + told
+        return _PATTERNS[asked] + actual
     if kind in _WORDS:
-        return f"{_WORDS[kind].format(**about)}{told}{_explain_writing(kind, given)}"
+        return f"{_WORDS[kind].format(**about)}{actual}{_explain_writing(kind, given)}"
     said = detail["msg"].removeprefix("Value error, ").replace("a valid boolean", "true or false")
-    return f"{said[:1].lower()}{said[1:]}{told}"
+    return f"{said[:1].lower()}{said[1:]}{actual}"
 
 
 def _explain_writing(kind: str, given: Any) -> str:

@@ -15,9 +15,9 @@ from pydantic import BaseModel
 
 def read_field_texts(model: type[BaseModel]) -> Mapping[str, str]:
     """The text of each field by its name, also of inherited ones. A field without a text is left out."""
-    told = {name: field.description for name, field in model.model_fields.items()}
-    told |= {name: field.description for name, field in model.model_computed_fields.items()}
-    texts = {name: inspect.cleandoc(about) for name, about in told.items() if about}
+    descriptions = {name: field.description for name, field in model.model_fields.items()}
+    descriptions |= {name: field.description for name, field in model.model_computed_fields.items()}
+    texts = {name: inspect.cleandoc(about) for name, about in descriptions.items() if about}
     for kind in reversed(model.__mro__):
         if issubclass(kind, BaseModel) and kind is not BaseModel:
             texts |= _read_module(kind.__module__).get(kind.__name__, {})

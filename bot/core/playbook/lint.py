@@ -96,8 +96,12 @@ def judge_playbook(
 
 def _build_schema(spec: PlaybookSpec, probes: Mapping[str, Probe[Any]]) -> FactsSchema:
     asked = {name: probes[name].facts for name in spec.probes if name in probes}
-    told = {"params": parameter_model(spec.params), EXPECT: expect_model(spec.expects), OTHERS: other_host_model(asked)}
-    return FactsSchema.of({HOST: Host, **asked, **told})
+    models = {
+        "params": parameter_model(spec.params),
+        EXPECT: expect_model(spec.expects),
+        OTHERS: other_host_model(asked),
+    }
+    return FactsSchema.of({HOST: Host, **asked, **models})
 
 
 def _follow_next_steps(offer: OfferRule | None) -> Iterable[OfferRule]:
@@ -153,7 +157,7 @@ def _compile_finding(
     deciding = [each, *(lets[name] for name in early), when and when.expression, where and where.expression]
     decisive = [expression for expression in deciding if expression]
     momentary = _momentary_probes(checker, at, finding, decisive)
-    rungs, otherwise = _compile_severity(checker, at, finding, names)
+    thresholds, otherwise = _compile_severity(checker, at, finding, names)
     scope = compile_expressions(checker, (*at, "scope"), finding.scope, names)
     evidence = compile_expressions(checker, (*at, "evidence"), finding.evidence, names)
     say = checker.template((*at, "say"), finding.say, names)
@@ -172,7 +176,7 @@ def _compile_finding(
         where=where,
         when=when,
         confirm=Confirmation(int(confirm[1]), int(confirm[2])) if confirm else None,
-        rungs=rungs,
+        rungs=thresholds,
         otherwise=otherwise,
         scope=scope,
         evidence=evidence,
@@ -292,9 +296,9 @@ def _compile_severity(
     table = finding.severity
     if not isinstance(table, SeverityTable):
         return (), table
-    rungs = []
+    thresholds = []
     for severity, source in ((Severity.CRITICAL, table.critical), (Severity.WARNING, table.warning)):
         condition = checker.condition((*at, "severity", severity.value), source, names)
         if condition:
-            rungs.append((severity, condition))
-    return tuple(rungs), table.else_
+            thresholds.append((severity, condition))
+    return tuple(thresholds), table.else_

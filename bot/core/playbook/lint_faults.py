@@ -108,7 +108,7 @@ class PlaybookChecker:
     def _judge_names(self, path: PlaybookPath, source: str, expressions: Iterable[Expression]) -> None:
         """Report the counters and settings that no kernel has, with their place in the whole text."""
         for expression in (one for one in expressions if one.reads or "expect" in one.names):
-            for at, doubt in judge_names(expression.source, self.probes):
+            for at, warning in judge_names(expression.source, self.probes):
                 before = source[: source.find(expression.source) + at]
                 line, column = before.count("\n") + 1, len(before) - before.rfind("\n")
-                self.notes.append(PlaybookError(path, doubt.what, line, column, loads=doubt.certain))
+                self.notes.append(PlaybookError(path, warning.what, line, column, loads=warning.certain))

@@ -48,9 +48,9 @@ def judge_names(source: str, probes: Mapping[str, Probe[Any]]) -> Iterator[tuple
         right = f"{found[1]}({found[3] or 'netns'}, {found[2]})"
         yield found.start(2), Doubt(f"the network namespace comes first: write {right}", certain=True)
     for at, function, name in _list_names(source):
-        doubt = _judge_counter(name) if _READS[function] == "tcp_ext" else _judge_setting(name, list_settings(probes))
-        if doubt:
-            yield at, doubt
+        warning = _judge_counter(name) if _READS[function] == "tcp_ext" else _judge_setting(name, list_settings(probes))
+        if warning:
+            yield at, warning
 
 
 def _list_names(source: str) -> Iterator[tuple[int, str, str]]:
@@ -129,7 +129,7 @@ def find_misspelt(name: str, known: Collection[str]) -> str | None:
     if same := bare.get(re.sub(r"[\W_]", "", name).casefold()):
         return same
     begins = _list_begins(name)
-    near = (other for other in sorted(known) if _is_one_slip(name, other))
+    near = (other for other in sorted(known) if _is_one_typo(name, other))
     return next((other for other in near if _list_begins(other) == begins), None)
 
 
@@ -138,7 +138,7 @@ def _list_begins(name: str) -> list[str]:
     return [word if word.isdecimal() else word[0].lower() for word in _WORDS.findall(name)]
 
 
-def _is_one_slip(one: str, other: str) -> bool:
+def _is_one_typo(one: str, other: str) -> bool:
     """Whether a letter was left out, added, changed, or swapped with the next."""
     short, long = sorted((one, other), key=len)
     if len(long) - len(short) > 1:

@@ -111,26 +111,26 @@ def check_tuning(
 
 def tune_playbook(playbook: Playbook, tunes: Sequence[Mapping[str, Any]]) -> Playbook:
     """The playbook as these `tune` change it; the last word counts. They have no errors."""
-    params, told = dict(playbook.params), dict[str, Any]()
+    params, overrides = dict(playbook.params), dict[str, Any]()
     words: dict[str, str] = {}
     for tune in tunes:
         said = tune.get(playbook.name)
         given = said if isinstance(said, dict) else {}
         for key, value in given.items():
             params[key] = params[key].model_copy(update={"default": value})
-            told[f"{playbook.name}.{key}"] = value
+            overrides[f"{playbook.name}.{key}"] = value
         for check in playbook.checks:
             if word := _read_word(tune.get(check.id, said)):
                 words[check.id] = word
-    told |= {name: word for name, word in words.items() if word != ON}
-    if not told:
+    overrides |= {name: word for name, word in words.items() if word != ON}
+    if not overrides:
         return playbook
     checks = tuple(_set_severity(check, words.get(check.id, ON)) for check in playbook.checks)
     return replace(
         playbook,
         params=MappingProxyType(params),
         checks=tuple(check for check in checks if words.get(check.id) != OFF),
-        tuned=MappingProxyType(told),
+        tuned=MappingProxyType(overrides),
     )
 
 

@@ -14,7 +14,7 @@ MAX_NAMES = 3
 """Playbooks that an error names."""
 TYPES: Mapping[str, type] = {"integer": int, "string": str, "number": float, "boolean": bool, "duration": float}
 """The type of the values of a parameter, by the name of its type."""
-_TRUTHS = {"true": True, "yes": True, "on": True, "false": False, "no": False, "off": False}
+_BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False, "off": False}
 
 
 def parameter_model(params: Mapping[str, ParamSpec]) -> type[BaseModel]:
@@ -51,9 +51,9 @@ def _parse_value(name: str, spec: ParamSpec, given: object) -> Any:
     except ValueError:
         raise RequestError(f'{name}: "{text}" is not of type {spec.type}') from None
     if spec.type == "boolean":
-        if text.lower() not in _TRUTHS:
+        if text.lower() not in _BOOLEANS:
             raise RequestError(f'{name}: "{text}" is neither true nor false')
-        return _TRUTHS[text.lower()]
+        return _BOOLEANS[text.lower()]
     if spec.type == "duration":
         try:
             return parse_seconds(text)

@@ -24,9 +24,9 @@ def log_hosts(report: Report) -> Mapping[str, Any]:
     }
     if len(hosts) <= MOST_LOGGED:
         return {"hosts": hosts}
-    unwell = [host.host for host in sort_worst_first(report.hosts) if host.status is not Status.OK][:MOST_LOGGED]
+    unhealthy = [host.host for host in sort_worst_first(report.hosts) if host.status is not Status.OK][:MOST_LOGGED]
     return {
-        "hosts": {name: hosts[name] for name in unwell},
+        "hosts": {name: hosts[name] for name in unhealthy},
         "statuses": dict(Counter(str(host.status) for host in report.hosts)),
         "all_hosts": hashlib.sha256(write_canonical_json(hosts)).hexdigest(),
     }

@@ -116,11 +116,11 @@ def summarise_report(report: Report) -> RunSummary:
     for host in sort_worst_first(report.hosts):
         for finding in root_causes(host):
             leads.setdefault((finding.playbook, finding.id), []).append((host, finding))
-        for doubt in reasons_for_unknown(host):
-            hosts, checks, probes = reasons.setdefault(doubt.reason, ([], {}, {}))
+        for unknown in reasons_for_unknown(host):
+            hosts, checks, probes = reasons.setdefault(unknown.reason, ([], {}, {}))
             hosts.append(host.host)
-            checks.update(dict.fromkeys(doubt.checks))
-            probes.update(dict.fromkeys(doubt.probes))
+            checks.update(dict.fromkeys(unknown.checks))
+            probes.update(dict.fromkeys(unknown.probes))
         if host.failure is not None:
             reasons.setdefault(f"could not be read: {host.failure.reason}", ([], {}, {}))[0].append(host.host)
     causes = [_build_root_cause(found) for found in leads.values()]
@@ -168,8 +168,8 @@ def describe_packs(replaced: Iterable[str], tuned: Mapping[str, Any]) -> tuple[s
     """What packs change in the playbooks of a run, one sentence each. What is off is not healthy."""
     off = list_switched_off(tuned)
     other = [f"{name} {value}" for name, value in tuned.items() if name not in off]
-    told = (("switched off and not checked", off), ("tuned", other), ("replaced by yours", list(replaced)))
-    return tuple(f"{what}: {format_first_names(names, 12)}" for what, names in told if names)
+    groups = (("switched off and not checked", off), ("tuned", other), ("replaced by yours", list(replaced)))
+    return tuple(f"{what}: {format_first_names(names, 12)}" for what, names in groups if names)
 
 
 def describe_overrides(report: Report) -> tuple[str, ...]:
@@ -223,12 +223,12 @@ _UNREADABLE_SCOPE = frozenset({"netns"})
 
 def describe_place(finding: Finding) -> str:
     """Where the finding is, as far as the evidence does not say it: `process id 53, interface eth0`."""
-    told = {format_evidence(value) for value in finding.evidence.values()}
+    evidence = {format_evidence(value) for value in finding.evidence.values()}
     parts = {key: format_evidence(value) for key, value in finding.scope.items() if key not in _UNREADABLE_SCOPE}
     return ", ".join(
         f"{unit.label if (unit := finding.units.get(key)) else _SCOPE_WORDS.get(key, key.replace('_', ' '))} {value}"
         for key, value in parts.items()
-        if value and value not in told
+        if value and value not in evidence
     )
 
 

@@ -219,7 +219,7 @@ def find_row_problems(values: RowValues) -> tuple[RowProblem, ...]:
         for severity, holds, say in _PROBLEM_RULES
         if holds(values)
     ]
-    return tuple(sorted(found, key=lambda hurt: _SEVERITY_RANK[hurt.severity]))
+    return tuple(sorted(found, key=lambda problem: _SEVERITY_RANK[problem.severity]))
 
 
 def sort_rows(rows: Iterable[PodsRow]) -> tuple[PodsRow, ...]:
@@ -227,7 +227,7 @@ def sort_rows(rows: Iterable[PodsRow]) -> tuple[PodsRow, ...]:
 
     def key(row: PodsRow) -> tuple[object, ...]:
         at = row.values
-        worst = min((_SEVERITY_RANK[hurt.severity] for hurt in row.hurts), default=len(_SEVERITY_RANK))
+        worst = min((_SEVERITY_RANK[problem.severity] for problem in row.hurts), default=len(_SEVERITY_RANK))
         full = (
             _value_or_zero(at, "queue") / max(1, _value_or_zero(at, "queue_limit")) if _is_queue_nearly_full(at) else 0
         )

@@ -78,7 +78,7 @@ def group_unknown_cells(host: HostPods) -> tuple[UnknownCells, ...]:
 
 def unexplained_probes(host: HostPods) -> tuple[str, ...]:
     """Why whole probes have no evidence, if no row says so (a table without rows)."""
-    said = {doubt.reason for doubt in group_unknown_cells(host)} | set(host.unread)
+    said = {unknown.reason for unknown in group_unknown_cells(host)} | set(host.unread)
     return tuple(
         f"{part.probe}: {part.reason}"
         for part in host.coverage
@@ -98,10 +98,10 @@ def summarise_pods(host: HostPods) -> str:
         return f"could not be read: {host.failure.reason}"
     spaces = sum(row.kind == "namespace" for row in host.rows)
     pods = len({row.pod for row in host.rows if row.pod})
-    hurting = sum(bool(row.hurts) for row in host.rows)
+    affected = sum(bool(row.hurts) for row in host.rows)
     parts = [format_count(spaces, "namespace")] + ([format_count(pods, "pod")] if pods else [])
-    calm = "no problems" if host.known else "no problems found, but not everything was read"
-    return ", ".join([*parts, f"{hurting} with problems" if hurting else calm])
+    all_clear = "no problems" if host.known else "no problems found, but not everything was read"
+    return ", ".join([*parts, f"{affected} with problems" if affected else all_clear])
 
 
 def format_text_table(rows: Sequence[PodsRow]) -> tuple[str, ...]:

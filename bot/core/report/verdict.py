@@ -124,8 +124,8 @@ def build_verdict(report: Report) -> Verdict:
             worst = min((finding, *symptoms_of(host, finding)), key=lambda one: SEVERITY_RANK[one.severity])
             if worst.severity is not Severity.INFO:
                 # a cause that alone would hurt nobody is told by what it does
-                told = worst if finding.severity is Severity.INFO else finding
-                groups.setdefault((finding.playbook, finding.id), []).append((host, told, worst.severity))
+                shown = worst if finding.severity is Severity.INFO else finding
+                groups.setdefault((finding.playbook, finding.id), []).append((host, shown, worst.severity))
     causes = [_build_cause(found) for found in groups.values()]
     unknown = _group_unknown(report.hosts)
     unsure = {name for part in unknown for name in part.hosts}
@@ -159,18 +159,18 @@ def join_causes(told: Sequence[VerdictCause], found: Sequence[VerdictCause]) -> 
     return (*known, *more.values())
 
 
-def _join_places(told: VerdictCause, found: VerdictCause) -> VerdictCause:
-    places = tuple(dict.fromkeys((*told.places, *found.places)))
-    read_again = set(told.places) <= set(found.places)
-    newest = found if read_again else told
-    alike = found.alike and (read_again or (told.alike and told.harm == found.harm))
+def _join_places(existing: VerdictCause, found: VerdictCause) -> VerdictCause:
+    places = tuple(dict.fromkeys((*existing.places, *found.places)))
+    read_again = set(existing.places) <= set(found.places)
+    newest = found if read_again else existing
+    alike = found.alike and (read_again or (existing.alike and existing.harm == found.harm))
     several = len({host for host, _ in places}) > 1
     return newest.model_copy(
         update={
-            "severity": min(told.severity, found.severity, key=SEVERITY_RANK.__getitem__),
+            "severity": min(existing.severity, found.severity, key=SEVERITY_RANK.__getitem__),
             "places": places,
             "alike": alike,
-            "fixes": tuple({fix.change: fix for fix in (*told.fixes, *found.fixes)}.values()),
+            "fixes": tuple({fix.change: fix for fix in (*existing.fixes, *found.fixes)}.values()),
             "by_hand": name_hosts_of_steps(newest.by_hand, newest.hosts[0]) if several else newest.by_hand,
         }
     )
@@ -237,11 +237,11 @@ def _group_unknown(hosts: Sequence[HostReport]) -> tuple[Unknown, ...]:
     for host in hosts:
         if host.failure is not None:
             dead.setdefault((host.failure.reason, host.failure.remedy), []).append(host.host)
-        for doubt in reasons_for_unknown(host):
-            names, checks = unsure.setdefault((doubt.reason, host.not_root), ([], set()))
+        for unknown in reasons_for_unknown(host):
+            names, checks = unsure.setdefault((unknown.reason, host.not_root), ([], set()))
             names.append(host.host)
-            checks.update(doubt.checks)
-            asks |= [(doubt.reason, part.ask) for part in host.undecided if part.ask and part.id in doubt.checks]
+            checks.update(unknown.checks)
+            asks |= [(unknown.reason, part.ask) for part in host.undecided if part.ask and part.id in unknown.checks]
     return (
         *(Unknown(hosts=tuple(names), whole=True, reason=why, remedy=remedy) for (why, remedy), names in dead.items()),
         *(

@@ -32,12 +32,12 @@ def build_digest(scene: DigestInput) -> Digest:
     """Build the digest of a run. Its `heard` field holds what the channel knows after it is posted."""
     known = {fault_key(fault): fault for fault in scene.faults}
     found = [*collect_news(scene, known)]
-    told = [piece for piece in found if not piece.held]
+    to_post = [piece for piece in found if not piece.held]
     off = list_switched_off(scene.report.tuned)
-    causes = [piece for piece in told if piece.is_item and piece.fault.id not in off]
+    causes = [piece for piece in to_post if piece.is_item and piece.fault.id not in off]
     items = _build_items(causes, known, scene.report.run)
-    blind, sighted = _group_unknown_hosts(scene.report, told)
-    spoken, silently = [piece.fault for piece in told], ended_with_cause(scene, known)
+    unknown_hosts, readable_again = _group_unknown_hosts(scene.report, to_post)
+    reported, silently = [piece.fault for piece in to_post], ended_with_cause(scene, known)
     missed = () if scene.quiet or scene.capped else scene.missed
     return Digest(
         sweep=scene.sweep.name,
@@ -48,18 +48,19 @@ def build_digest(scene: DigestInput) -> Digest:
         hosts=_count_by_status(scene.report),
         before=scene.before.hosts if scene.before else None,
         items=items,
-        open=_open_causes(scene, known, {*map(fault_key, spoken)}),
-        blind=blind,
-        sighted=sighted,
+        open=_open_causes(scene, known, {*map(fault_key, reported)}),
+        blind=unknown_hosts,
+        sighted=readable_again,
         held=_count_suppressed(scene, found),
         off=off,
         moved=scene.moved,
         missed=missed,
         grid=_status_grid(scene),
         heard=tuple(
-            make_notification(fault, scene.sweep.channel, scene.now, scene.report.run) for fault in (*spoken, *silently)
+            make_notification(fault, scene.sweep.channel, scene.now, scene.report.run)
+            for fault in (*reported, *silently)
         ),
-        quiet=not (items or sighted or missed or any(part.news for part in blind)),
+        quiet=not (items or readable_again or missed or any(part.news for part in unknown_hosts)),
     )
 
 
@@ -109,11 +110,11 @@ def _build_item(
     )
 
 
-def _open_causes(scene: DigestInput, known: Mapping[FaultKey, Fault], now: set[FaultKey]) -> tuple[OpenCause, ...]:
+def _open_causes(inputs: DigestInput, known: Mapping[FaultKey, Fault], now: set[FaultKey]) -> tuple[OpenCause, ...]:
     """The open faults that the channel already knows, by cause."""
     groups: dict[tuple[str, str], list[Fault]] = {}
-    for fault in scene.faults:
-        if fault_key(fault) not in now and _is_known_and_open(scene, fault, known):
+    for fault in inputs.faults:
+        if fault_key(fault) not in now and _is_known_and_open(inputs, fault, known):
             groups.setdefault((fault.playbook, fault.id), []).append(fault)
     found = [
         OpenCause(
@@ -131,25 +132,27 @@ def _open_causes(scene: DigestInput, known: Mapping[FaultKey, Fault], now: set[F
     return tuple(sorted(found, key=lambda part: (SEVERITY_RANK[part.severity], -len(part.hosts), part.oldest)))
 
 
-def _is_known_and_open(scene: DigestInput, fault: Fault, known: Mapping[FaultKey, Fault]) -> bool:
+def _is_known_and_open(inputs: DigestInput, fault: Fault, known: Mapping[FaultKey, Fault]) -> bool:
     """Whether the channel knows a fault that is still open and not suppressed."""
-    told = fault.told.get(scene.sweep.channel)
+    notified = fault.told.get(inputs.sweep.channel)
     return (
-        told is not None
-        and told.stage not in ENDED_STAGES
+        notified is not None
+        and notified.stage not in ENDED_STAGES
         and (fault.stage in PRESENT_STAGES or fault.flapping)
         and (fault.playbook != NETDIAG_PLAYBOOK or fault.flapping)
         and not is_covered_by_cause(fault, known)
-        and fault.host not in scene.maintenance
-        and silence.find_silence(scene.silences, scene.hosts[fault.host], fault.id, scene.now) is None
+        and fault.host not in inputs.maintenance
+        and silence.find_silence(inputs.silences, inputs.hosts[fault.host], fault.id, inputs.now) is None
     )
 
 
-def _group_unknown_hosts(report: Report, told: Sequence[FaultNews]) -> tuple[tuple[UnknownHosts, ...], tuple[str, ...]]:
+def _group_unknown_hosts(
+    report: Report, to_post: Sequence[FaultNews]
+) -> tuple[tuple[UnknownHosts, ...], tuple[str, ...]]:
     """The reasons why hosts and checks are unknown, new ones separately, and the hosts that can be read again."""
     fresh = {
         fault_key(piece.fault)
-        for piece in told
+        for piece in to_post
         if piece.news not in (NewsKind.RESOLVED, NewsKind.LEFT, NewsKind.FLAPPING)
     }
     groups: dict[tuple[str, bool, bool], dict[str, None]] = {}
@@ -163,7 +166,7 @@ def _group_unknown_hosts(report: Report, told: Sequence[FaultNews]) -> tuple[tup
     ]
     again = tuple(
         dict.fromkeys(
-            piece.fault.host for piece in told if piece.fault.id == HOST_UNREAD and piece.news is NewsKind.RESOLVED
+            piece.fault.host for piece in to_post if piece.fault.id == HOST_UNREAD and piece.news is NewsKind.RESOLVED
         )
     )
     return tuple(sorted(found, key=lambda part: (not part.whole, not part.news, -len(part.hosts)))), again
@@ -172,23 +175,23 @@ def _group_unknown_hosts(report: Report, told: Sequence[FaultNews]) -> tuple[tup
 def _unknown_reasons(host: HostReport) -> Iterable[tuple[str, bool]]:
     if host.failure is not None:
         yield sanitize_text(host.failure.reason), True
-    yield from ((sanitize_text(doubt.reason), False) for doubt in reasons_for_unknown(host))
+    yield from ((sanitize_text(unknown.reason), False) for unknown in reasons_for_unknown(host))
 
 
-def _count_suppressed(scene: DigestInput, parts: Sequence[FaultNews]) -> tuple[Suppressed, ...]:
+def _count_suppressed(inputs: DigestInput, parts: Sequence[FaultNews]) -> tuple[Suppressed, ...]:
     """Count the suppressed findings by reason.
 
     Findings under maintenance do not become faults, so they are counted from the report.
     """
     groups: dict[Suppression, list[Severity]] = {}
     for piece in parts:
-        if piece.held and (suppression := find_suppression(scene, piece.fault, piece.news)):
+        if piece.held and (suppression := find_suppression(inputs, piece.fault, piece.news)):
             groups.setdefault(suppression, []).append(piece.fault.severity)
-    known = {fault_key(fault) for fault in scene.faults if fault.stage in PRESENT_STAGES}
-    for host in scene.report.hosts:
+    known = {fault_key(fault) for fault in inputs.faults if fault.stage in PRESENT_STAGES}
+    for host in inputs.report.hosts:
         for finding in host.findings:
-            if host.host in scene.maintenance and (host.host, finding.fingerprint) not in known:
-                groups.setdefault(Suppression(f"maintenance: {scene.maintenance[host.host]}"), []).append(
+            if host.host in inputs.maintenance and (host.host, finding.fingerprint) not in known:
+                groups.setdefault(Suppression(f"maintenance: {inputs.maintenance[host.host]}"), []).append(
                     finding.severity
                 )
     return tuple(
@@ -201,7 +204,8 @@ def _count_by_status(report: Report) -> Mapping[Status, int]:
     return {status: sum(host.status is status for host in report.hosts) for status in WORST_FIRST}
 
 
-def _status_grid(scene: DigestInput) -> Mapping[str, tuple[Status, ...]]:
+def _status_grid(inputs: DigestInput) -> Mapping[str, tuple[Status, ...]]:
     return {
-        host.host: (*scene.statuses.get(host.host, ()), host.status)[-HEAT_MAP_COLUMNS:] for host in scene.report.hosts
+        host.host: (*inputs.statuses.get(host.host, ()), host.status)[-HEAT_MAP_COLUMNS:]
+        for host in inputs.report.hosts
     }

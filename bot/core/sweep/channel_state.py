@@ -49,8 +49,8 @@ def remaining_notifications(
     return tuple(part for part in said if _is_remaining(known.get((part.host, part.fingerprint)), part))
 
 
-def _is_remaining(told: Notified | None, part: FaultNotification) -> bool:
-    return told == part.told or (told.at if told else None) == part.before
+def _is_remaining(notified: Notified | None, part: FaultNotification) -> bool:
+    return notified == part.told or (notified.at if notified else None) == part.before
 
 
 def undo_notified(faults: Iterable[Fault], said: Iterable[FaultNotification], channel: str) -> tuple[Fault, ...]:
@@ -60,8 +60,8 @@ def undo_notified(faults: Iterable[Fault], said: Iterable[FaultNotification], ch
     for fault in faults:
         part = parts.get((fault.host, fault.fingerprint))
         if part is not None and fault.told.get(channel) == part.told:
-            told = {name: known for name, known in fault.told.items() if name != channel}
-            found.append(fault.model_copy(update={"told": {**told, channel: part.was} if part.was else told}))
+            notified = {name: known for name, known in fault.told.items() if name != channel}
+            found.append(fault.model_copy(update={"told": {**notified, channel: part.was} if part.was else notified}))
     return tuple(found)
 
 
@@ -76,20 +76,20 @@ def reduce_digest(said: Digest, parts: Sequence[FaultNotification]) -> Digest:
         for item in said.items
         if (places := tuple(place for place in item.places if (place.host, place.fingerprint) not in late))
     ]
-    blind = [
+    unknown_hosts = [
         part.model_copy(
             update={"news": part.news and not all(_unknown_fault_key(host, part) in late for host in part.hosts)}
         )
         for part in said.blind
     ]
-    sighted = tuple(host for host in said.sighted if (host, unreadable_host_fingerprint(host)) not in late)
+    readable_again = tuple(host for host in said.sighted if (host, unreadable_host_fingerprint(host)) not in late)
     return said.model_copy(
         update={
             "items": tuple(items),
-            "blind": tuple(blind),
-            "sighted": sighted,
+            "blind": tuple(unknown_hosts),
+            "sighted": readable_again,
             "heard": tuple(parts),
-            "quiet": not (items or sighted or said.missed or any(part.news for part in blind)),
+            "quiet": not (items or readable_again or said.missed or any(part.news for part in unknown_hosts)),
         }
     )
 

@@ -48,9 +48,9 @@ def format_age(since: datetime, now: datetime) -> str:
 
 def summarize_news(digest: Digest) -> str:
     """Count the news by kind (`2 new, 1 resolved`), or say that nothing is new."""
-    told = [(sum(item.news is news for item in digest.items), NEWS_LABELS[news]) for news in NewsKind]
-    said = [f"{count} {word}" for count, word in told if count]
-    fresh = sum(len(blind.hosts) for blind in digest.blind if blind.news and blind.whole)
+    counts = [(sum(item.news is news for item in digest.items), NEWS_LABELS[news]) for news in NewsKind]
+    said = [f"{count} {word}" for count, word in counts if count]
+    fresh = sum(len(unknown.hosts) for unknown in digest.blind if unknown.news and unknown.whole)
     said += [f"{format_count(fresh, 'host')} unreadable"] if fresh else []
     return ", ".join(said) or describe_no_news(digest)
 

@@ -14,15 +14,15 @@ _PHASE_TEXT = {RunPhase.MISSED: "missed", RunPhase.SKIPPED: "skipped", RunPhase.
 def describe_missed_runs(fires: Sequence[SweepRun], held_back: Sequence[SweepRun], now: datetime) -> tuple[str, ...]:
     """One line per reason: `2 runs missed (02:00, 03:00 UTC): the bot was down`. The runs may be in any order."""
     groups: dict[tuple[RunPhase, str], list[datetime]] = {}
-    for fire in sorted(fires, key=lambda fire: fire.due):
-        groups.setdefault((fire.phase, fire.why), []).append(fire.due)
+    for run in sorted(fires, key=lambda run: run.due):
+        groups.setdefault((run.phase, run.why), []).append(run.due)
     lines = [
         f"{format_count(len(times), 'run')} {_PHASE_TEXT[phase]} ({_format_times(times, now)}): "
         f"{why or 'no reason is known'}"
         for (phase, why), times in groups.items()
     ]
     if held_back:
-        times = sorted(fire.due for fire in held_back)
+        times = sorted(run.due for run in held_back)
         lines.append(
             f"{format_count(len(times), 'digest')} suppressed by the message limit, but for what is critical "
             f"({_format_times(times, now)}): what still holds is told here"

@@ -38,16 +38,16 @@ def fault_key(fault: Fault) -> FaultKey:
 def collect_news(scene: DigestInput, known: Mapping[FaultKey, Fault]) -> Iterable[FaultNews]:
     """All news of a run, including suppressed news, and the reminders that are due."""
     tuning, channel = scene.sweep.tuning, scene.sweep.channel
-    calm: list[Fault] = []
+    unchanged: list[Fault] = []
     for fault in scene.faults:
         if is_covered_by_cause(fault, known):
             continue
         kind = classify_news(fault, fault.told.get(channel), tuning)
         if kind is None:
-            calm.append(fault)
+            unchanged.append(fault)
         else:
             yield FaultNews(fault, kind, suppression_reason(scene, fault, kind))
-    yield from (FaultNews(fault, NewsKind.REMIND) for fault in _due_reminders(scene, calm))
+    yield from (FaultNews(fault, NewsKind.REMIND) for fault in _due_reminders(scene, unchanged))
 
 
 def classify_news(fault: Fault, told: Notified | None, tuning: FaultTuning) -> NewsKind | None:
@@ -87,8 +87,8 @@ def classify_news(fault: Fault, told: Notified | None, tuning: FaultTuning) -> N
     )
 
 
-def _first_match(ladder: Iterable[tuple[bool, NewsKind | None]]) -> NewsKind | None:
-    return next((kind for holds, kind in ladder if holds), None)
+def _first_match(rules: Iterable[tuple[bool, NewsKind | None]]) -> NewsKind | None:
+    return next((kind for holds, kind in rules if holds), None)
 
 
 def is_covered_by_cause(fault: Fault, known: Mapping[FaultKey, Fault]) -> bool:
@@ -103,32 +103,32 @@ def is_covered_by_cause(fault: Fault, known: Mapping[FaultKey, Fault]) -> bool:
 def ended_with_cause(scene: DigestInput, known: Mapping[FaultKey, Fault]) -> Iterable[Fault]:
     """Ended faults that the channel knew before their cause was found. The news about the cause covers them."""
     for fault in scene.faults:
-        told = fault.told.get(scene.sweep.channel)
+        notified = fault.told.get(scene.sweep.channel)
         if (
             fault.stage in ENDED_STAGES
-            and told
-            and told.stage not in ENDED_STAGES
+            and notified
+            and notified.stage not in ENDED_STAGES
             and is_covered_by_cause(fault, known)
         ):
             yield fault
 
 
-def _due_reminders(scene: DigestInput, calm: Iterable[Fault]) -> Iterable[Fault]:
+def _due_reminders(inputs: DigestInput, unchanged: Iterable[Fault]) -> Iterable[Fault]:
     """The open faults for which a reminder is due.
 
     Once one reminder is due, faults past half of the reminder interval are included. This gives one reminder a day
     instead of one per fault.
     """
-    tuning, channel = scene.sweep.tuning, scene.sweep.channel
+    tuning, channel = inputs.sweep.tuning, inputs.sweep.channel
     waited = [
-        (scene.now - told.at, fault)
-        for fault in calm
-        if (told := fault.told.get(channel)) is not None
-        and told.stage not in ENDED_STAGES
+        (inputs.now - notified.at, fault)
+        for fault in unchanged
+        if (notified := fault.told.get(channel)) is not None
+        and notified.stage not in ENDED_STAGES
         and fault.stage in PRESENT_STAGES
         and fault.id != CHANGED  # a single event: no reminder
         and SEVERITY_RANK[fault.severity] <= SEVERITY_RANK[Severity(tuning.least)]
-        and not suppression_reason(scene, fault, NewsKind.REMIND)
+        and not suppression_reason(inputs, fault, NewsKind.REMIND)
     ]
     after = timedelta(seconds=tuning.remind_after)
     if not any(age >= after for age, _ in waited):

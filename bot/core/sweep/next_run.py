@@ -65,12 +65,12 @@ def decide_next_step(
         return NextStep(
             now - timedelta(seconds=ON_TIME_SECONDS), more=True
         )  # runs may have become due since the clock was set back
-    dues = due_times_between(sweep, mark, now, MAX_DUE_TIMES + 1)
-    ripe = tuple(takewhile(lambda due: start_time(sweep, due) <= now, dues[:MAX_DUE_TIMES]))
-    upto = ripe[-1] if ripe else mark
-    done = {fire.due for fire in known if fire.phase is not RunPhase.MISSED}
-    left = tuple(due for due in ripe if due not in done)
-    more = len(dues) > MAX_DUE_TIMES
+    due_times = due_times_between(sweep, mark, now, MAX_DUE_TIMES + 1)
+    startable = tuple(takewhile(lambda due: start_time(sweep, due) <= now, due_times[:MAX_DUE_TIMES]))
+    upto = startable[-1] if startable else mark
+    done = {run.due for run in known if run.phase is not RunPhase.MISSED}
+    left = tuple(due for due in startable if due not in done)
+    more = len(due_times) > MAX_DUE_TIMES
     if not left:
         return NextStep(upto, more=more)
     still = "" if busy is None else f"the run of {format_clock_time(busy.due, sweep.zone)} was still in progress"
@@ -93,14 +93,14 @@ def decide_next_step(
     return NextStep(upto, _unstarted_runs(sweep, absent, left[:-1]), left[-1])
 
 
-def _unstarted_runs(sweep: Sweep, verdict: tuple[RunPhase, str], dues: Iterable[datetime]) -> tuple[SweepRun, ...]:
-    return tuple(SweepRun(sweep.name, due, verdict[0], why=verdict[1]) for due in dues)
+def _unstarted_runs(sweep: Sweep, verdict: tuple[RunPhase, str], due_times: Iterable[datetime]) -> tuple[SweepRun, ...]:
+    return tuple(SweepRun(sweep.name, due, verdict[0], why=verdict[1]) for due in due_times)
 
 
 def find_active_run(fires: Iterable[SweepRun], now: datetime) -> SweepRun | None:
     """The active run among these. If there are several, the one that started first."""
-    running = [fire for fire in fires if fire.phase is RunPhase.RUNNING and not is_abandoned(fire, now, LEASE)]
-    return min(running, key=lambda fire: (fire.begun or fire.due, fire.due), default=None)
+    running = [run for run in fires if run.phase is RunPhase.RUNNING and not is_abandoned(run, now, LEASE)]
+    return min(running, key=lambda run: (run.begun or run.due, run.due), default=None)
 
 
 def reason_to_give_up(sweep: Sweep | None, fire: SweepRun, now: datetime) -> str:

@@ -157,12 +157,14 @@ def tell_log(
         unmeasured = event.data.get("effect") == "not-checked"  # an undo: what it undid is told by itself
         if kind is None or there is None or swept or unmeasured:
             continue
-        told = brief = event
+        reported = brief = event
         if isinstance(read := event.data.get("hosts"), Mapping):
             seen = {name: value for name, value in read.items() if name in hosts}
-            told = AuditEvent(event.kind, event.actor, event.at, event.change, {**event.data, "hosts": seen})
+            reported = AuditEvent(event.kind, event.actor, event.at, event.change, {**event.data, "hosts": seen})
             statuses = {name: {"status": one.get("status")} for name, one in seen.items() if isinstance(one, Mapping)}
-            brief = replace(told, data={**event.data, "hosts": statuses}) if kind is EventKind.DIAGNOSIS else told
+            brief = (
+                replace(reported, data={**event.data, "hosts": statuses}) if kind is EventKind.DIAGNOSIS else reported
+            )
         ident = event.change or ""
         identify = ident not in told_changes or same[names.changes.get(ident, "")] > 1
         told_changes.add(ident)
@@ -171,7 +173,7 @@ def tell_log(
             at=parse_timestamp(event.at),
             kind=kind,
             what=event.kind,
-            text=write_sentence(told, names, name_actor, identify=identify),
+            text=write_sentence(reported, names, name_actor, identify=identify),
             brief=write_sentence(brief, names, name_actor, identify=False),
             hosts=there,
             who=event.actor,

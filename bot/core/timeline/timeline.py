@@ -130,11 +130,11 @@ def write_markdown(timeline: Timeline) -> str:
     if not timeline.events:
         lines += ["", "Nothing is known to have happened."]
     if timeline.open:
-        told = (
+        items = (
             f"- {format_prose(write_since(event))}{f' ({format_code(event.finding)})' if event.finding else ''}"
             for event in timeline.open
         )
-        lines += ["", f"Still open at {timeline.until.astimezone(UTC):%H:%M}:", "", *told]
+        lines += ["", f"Still open at {timeline.until.astimezone(UTC):%H:%M}:", "", *items]
     if timeline.now:
         lines += ["", "What holds now:", "", *(f"- {format_prose(line)}" for line in timeline.now)]
     if timeline.missing:

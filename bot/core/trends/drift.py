@@ -67,9 +67,9 @@ def find_changed_settings(
     return sorted(found, key=lambda drift: drift.key)
 
 
-def _find_applied_setting(host: str, key: str, value: str, deeds: Sequence[AppliedSetting]) -> AppliedSetting | None:
-    mine = [deed for deed in deeds if (deed.host, deed.key) == (host, key)]
-    last = max(mine, key=lambda deed: deed.at, default=None)
+def _find_applied_setting(host: str, key: str, value: str, applied: Sequence[AppliedSetting]) -> AppliedSetting | None:
+    matching = [setting for setting in applied if (setting.host, setting.key) == (host, key)]
+    last = max(matching, key=lambda setting: setting.at, default=None)
     return last if last is not None and same_value(key, last.value, value) else None
 
 

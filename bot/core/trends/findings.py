@@ -25,7 +25,7 @@ from bot.core.trends.outliers import (
 
 def _compare_hosts(  # noqa: PLR0917 - what `find_trends` takes
     hosts: Sequence[HostReport],
-    past: TrendHistory,
+    history: TrendHistory,
     roles: Mapping[str, str],
     now: datetime,
     horizon: int,
@@ -34,22 +34,22 @@ def _compare_hosts(  # noqa: PLR0917 - what `find_trends` takes
 ) -> Mapping[str, Sequence[Finding | str]]:
     """The findings of each host that was read, and the fingerprints of those that its peers leave undecided."""
     alive = [host for host in hosts if host.failure is None]
-    known = _group_settings_by_host(past)
-    told: dict[str, list[Finding | str]] = {
+    known = _group_settings_by_host(history)
+    results: dict[str, list[Finding | str]] = {
         host.host: [
             *ahead.get(host.host, ()),
-            *find_limits_ahead(host, past, now, horizon),
+            *find_limits_ahead(host, history, now, horizon),
             *_find_setting_changes(host, known.get(host.host, ()), now, by_netdiag),
         ]
         for host in alive
     }
     for role, group in group_by_role(alive, roles).items():
         for name, finding in (
-            *compare_measures(role, group, past.norms),
+            *compare_measures(role, group, history.norms),
             *compare_settings(role, group, by_netdiag),
         ):
-            told[name].append(finding)
-    return told
+            results[name].append(finding)
+    return results
 
 
 def hosts_with_odd_settings(
@@ -68,9 +68,9 @@ def hosts_with_odd_settings(
     return sorted(found)
 
 
-def _group_settings_by_host(past: TrendHistory) -> Mapping[str, Sequence[KernelSetting]]:
+def _group_settings_by_host(history: TrendHistory) -> Mapping[str, Sequence[KernelSetting]]:
     known: dict[str, list[KernelSetting]] = {}
-    for setting in past.settings:
+    for setting in history.settings:
         known.setdefault(setting.host, []).append(setting)
     return known
 
@@ -86,22 +86,22 @@ def add_trend_findings(
     ahead: Mapping[str, Sequence[Finding]] = MappingProxyType({}),
 ) -> tuple[HostReport, ...]:
     """The reports with these findings added, and with the healthy and undecided checks and the status updated."""
-    told = _compare_hosts(hosts, past, roles, now, horizon, by_netdiag, ahead)
+    results = _compare_hosts(hosts, past, roles, now, horizon, by_netdiag, ahead)
     groups = group_by_role([host for host in hosts if host.failure is None], roles)
     compared = {host.host for group in groups.values() if len(group) > MIN_PEERS for host in group}
     return tuple(
-        host if host.failure else _add_findings(host, told.get(host.host, ()), compared=host.host in compared)
+        host if host.failure else _add_findings(host, results.get(host.host, ()), compared=host.host in compared)
         for host in hosts
     )
 
 
-def _add_findings(host: HostReport, told: Sequence[Finding | str], *, compared: bool) -> HostReport:
+def _add_findings(host: HostReport, results: Sequence[Finding | str], *, compared: bool) -> HostReport:
     """Add the findings to a report. A check is healthy only if its evidence is complete.
 
     Findings about measures need every probe, findings about settings need the settings, and comparisons need enough
     peers.
     """
-    findings = [one for one in told if isinstance(one, Finding)]
+    findings = [one for one in results if isinstance(one, Finding)]
     lost = next((f"{part.probe}: {part.reason}" for part in host.coverage if part.state != "ok"), "")
     known = bool(host.settings)
     seen = {LIMIT: not lost, OUTLIER: not lost and compared, CHANGED: known, DIFFERS: known and compared}
@@ -122,15 +122,15 @@ def _add_findings(host: HostReport, told: Sequence[Finding | str], *, compared: 
             "findings": (*host.findings, *findings),
             "healthy": share_equal((*host.healthy, *healthy)),
             "undecided": (*host.undecided, *undecided),
-            "unclear": tuple(one for one in told if isinstance(one, str)),
+            "unclear": tuple(one for one in results if isinstance(one, str)),
         }
     )
 
 
 def _find_setting_changes(
-    host: HostReport, known: Sequence[KernelSetting], now: datetime, deeds: Sequence[AppliedSetting]
+    host: HostReport, known: Sequence[KernelSetting], now: datetime, applied: Sequence[AppliedSetting]
 ) -> Iterator[Finding]:
-    for drift in find_changed_settings(host.host, host.settings, known, deeds, now):
+    for drift in find_changed_settings(host.host, host.settings, known, applied, now):
         yield _setting_change_finding(host.host, drift)
 
 

@@ -102,8 +102,8 @@ def forecast_limit(points: Sequence[Point], limit: float, now: datetime) -> Fore
     lag, share = _find_earlier_rise(here, rise)
     if SIMILAR_SHARE <= share <= 1 / SIMILAR_SHARE:
         return _forecast_from_earlier_rise(here, rise, limit, lag)
-    doubt = slowing or len(starts) > 1 or share > 1
-    return _extrapolate_line(rise, limit, doubt=doubt, first_day=-here[0][0] < DAY + rise.span)
+    uncertain = slowing or len(starts) > 1 or share > 1
+    return _extrapolate_line(rise, limit, uncertain=uncertain, first_day=-here[0][0] < DAY + rise.span)
 
 
 def _no_statement(why: str) -> Forecast:
@@ -123,11 +123,11 @@ def _reason_out_of_reach(values: Sequence[float], limit: float) -> str:
 
 def _find_resets(values: Sequence[float]) -> Sequence[int]:
     """The indexes at which a new rise starts: 0, and after each reset. A single spike is not a reset."""
-    calm = [median(values[max(0, at - 1) : at + 2]) for at in range(len(values))]
-    steps = [after - before for before, after in pairwise(calm)]
+    smoothed = [median(values[max(0, at - 1) : at + 2]) for at in range(len(values))]
+    steps = [after - before for before, after in pairwise(smoothed)]
     usual = median(steps)
     spread = median(abs(step - usual) for step in steps)
-    least = max(RESET_FACTOR * spread, 0.25 * (max(calm) - min(calm)))
+    least = max(RESET_FACTOR * spread, 0.25 * (max(smoothed) - min(smoothed)))
     return [0, *(at + 1 for at, step in enumerate(steps) if step < 0 and -step >= least)]
 
 
@@ -138,8 +138,8 @@ def _reason_dropped(values: Sequence[float], starts: Sequence[int], limit: float
         return ""
     earlier = values[: starts[-1]]
     peak, floor = max(earlier), min(values)
-    room = 0.1 * (peak - floor)
-    if limit - peak <= room or values[-1] > peak + room:
+    margin = 0.1 * (peak - floor)
+    if limit - peak <= margin or values[-1] > peak + margin:
         return ""
     return f"it has dropped {falls} times by itself"
 
@@ -185,15 +185,15 @@ def _widen_interval(whole: Slope, late: Slope) -> Slope:
     return replace(whole, low=min(whole.low, late.rate), high=max(whole.high, late.rate))
 
 
-def _extrapolate_line(rise: Slope, limit: float, *, doubt: bool, first_day: bool) -> Forecast:
+def _extrapolate_line(rise: Slope, limit: float, *, uncertain: bool, first_day: bool) -> Forecast:
     """Extrapolate the line. On its first day the daily pattern is unknown, so the range is shorter."""
     soonest = max(0.0, (limit - rise.level - rise.noise) / rise.high)
     latest = (limit - rise.level + rise.noise) / rise.low
     if soonest > MAX_EXTRAPOLATION * rise.span:
         return _no_statement("it has not been observed for long enough")
     far = min(HOUR, rise.span / 2 * MAX_EXTRAPOLATION) if first_day else MAX_EXTRAPOLATION * rise.span
-    if doubt or latest > far:
-        why = "it rises, but slows down or has restarted" if doubt else "it rises, but only for a short time so far"
+    if uncertain or latest > far:
+        why = "it rises, but slows down or has restarted" if uncertain else "it rises, but only for a short time so far"
         return Forecast(
             Confidence.POSSIBLE, why, rise, soonest, latest if latest <= 2 * MAX_EXTRAPOLATION * rise.span else None
         )

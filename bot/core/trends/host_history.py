@@ -50,11 +50,11 @@ def measure_histories(past: HostHistory, pattern: str = "*") -> Sequence[Measure
         for curve in past.curves
         if curve.points and (fnmatchcase(curve.key, pattern) or fnmatchcase(split_measure_key(curve.key)[0], pattern))
     ]
-    return sorted(found, key=lambda course: (-_share_of_limit(course), course.curve.key))
+    return sorted(found, key=lambda series: (-_share_of_limit(series), series.curve.key))
 
 
-def _share_of_limit(course: MeasureHistory) -> float:
-    return course.curve.points[-1].mean / course.limit if course.limit else 0.0
+def _share_of_limit(series: MeasureHistory) -> float:
+    return series.curve.points[-1].mean / series.limit if series.limit else 0.0
 
 
 def _fit_line(points: Sequence[Point], now: datetime) -> Slope | None:
@@ -89,21 +89,21 @@ def host_document(past: HostHistory, found: Sequence[MeasureHistory]) -> Mapping
         "host": past.host,
         "since": past.since.isoformat(timespec="seconds"),
         "until": past.until.isoformat(timespec="seconds"),
-        "measures": [_measure_document(course) for course in found],
+        "measures": [_measure_document(series) for series in found],
         "faults": [_fault_document(fault) for fault in past.faults],
     }
 
 
-def _measure_document(course: MeasureHistory) -> Mapping[str, Any]:
-    curve, ahead = course.curve, course.ahead
+def _measure_document(series: MeasureHistory) -> Mapping[str, Any]:
+    curve, ahead = series.curve, series.ahead
     name, place = split_measure_key(curve.key)
     return {
         "id": name,
         "scope": dict(place),
         "title": curve.title,
         "unit": curve.unit,
-        "limit": course.limit,
-        "per_hour": course.rate * 3600,
+        "limit": series.limit,
+        "per_hour": series.rate * 3600,
         "forecast": None
         if ahead is None
         else {

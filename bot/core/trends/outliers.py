@@ -196,8 +196,11 @@ def compare_settings(
             if not agreed:
                 yield name, compute_fingerprint(PLAYBOOK_NAMES[DIFFERS], DIFFERS, name, _locate_setting(key))
             else:
-                deed = next((deed for deed in deeds if (deed.host, deed.key, deed.value) == (name, key, value)), None)
-                yield name, _differing_setting_finding(name, key, (value, common), (role, tuple(same)), deed)
+                applied = next(
+                    (applied for applied in deeds if (applied.host, applied.key, applied.value) == (name, key, value)),
+                    None,
+                )
+                yield name, _differing_setting_finding(name, key, (value, common), (role, tuple(same)), applied)
 
 
 def _list_differing_keys(group: Sequence[HostReport]) -> Sequence[str]:
@@ -215,13 +218,13 @@ def _locate_setting(key: str) -> Mapping[str, Any]:
 
 
 def _differing_setting_finding(
-    host: str, key: str, values: tuple[str, str], peers: tuple[str, Sequence[str]], deed: AppliedSetting | None
+    host: str, key: str, values: tuple[str, str], peers: tuple[str, Sequence[str]], applied: AppliedSetting | None
 ) -> Finding:
     where, _, name = key.rpartition(" ")
     (mine, theirs), (role, same) = values, peers
     who = (
-        f"netdiag set it so with change {deed.change}, asked for by {deed.requester}."
-        if deed
+        f"netdiag set it so with change {applied.change}, asked for by {applied.requester}."
+        if applied
         else "This host was set up another way: an older image, a file in /etc/sysctl.d that it lacks or has too much, "
         "or somebody's hand."
     )
@@ -239,6 +242,6 @@ def _differing_setting_finding(
             "peers_have": theirs,
             "peers": format_first_names(same, 8),
             "role": role,
-            "change": deed.change if deed else "",
+            "change": applied.change if applied else "",
         },
     )

@@ -15,7 +15,7 @@ _READ = frozenset(
     }
 )
 """What is read of the services and endpoints of Kubernetes."""
-_TELLING = re.compile(r"Fake Certificate|DEFAULT CERT")
+_DEFAULT_CERTIFICATE = re.compile(r"Fake Certificate|DEFAULT CERT")
 """Names of certificates that stand in for missing ones: they name nobody, and a diagnosis knows them."""
 
 
@@ -48,7 +48,7 @@ def _replace_certificate(text: str, rename: Callable[[str], str]) -> str:
 
     def name_of(title: str) -> x509.Name:
         host = title.removeprefix("*.")
-        made = title if _TELLING.search(title) else f"{'*.' if host != title else ''}{rename(host)}"
+        made = title if _DEFAULT_CERTIFICATE.search(title) else f"{'*.' if host != title else ''}{rename(host)}"
         return x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, made[:64])])
 
     pem = f"-----BEGIN CERTIFICATE-----\n{text.replace(' ', chr(10))}\n-----END CERTIFICATE-----\n"

@@ -294,16 +294,16 @@ def _list_left_flows(look: IpvsReading, labels: Mapping[int, str], tables: Mappi
 
 def _collect_members(look: IpvsReading, servers: Sequence[RealServer]) -> dict[str, Members]:
     places: dict[str, set[str]] = {one.name: set() for _pid, one in look.services if one.at is not None}
-    told: dict[str, list[RealServer]] = {name: [] for name in places}
+    members: dict[str, list[RealServer]] = {name: [] for name in places}
     for pid, one in look.services:
         places.get(one.name, set()).add(look.ids[pid])
     for server in servers:
-        if server.service in told:
-            told[server.service].append(server)
+        if server.service in members:
+            members[server.service].append(server)
     return {
         name: Members(
-            every=sorted(one.address for one in told[name]),
-            weighted=sorted(one.address for one in told[name] if one.weight > 0),
+            every=sorted(one.address for one in members[name]),
+            weighted=sorted(one.address for one in members[name] if one.weight > 0),
         )
         for name, where in places.items()
         if len(where) == 1

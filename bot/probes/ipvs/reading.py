@@ -93,7 +93,7 @@ def _add_connections(look: IpvsReading, pid: int, rest: list[str]) -> None:
     here[state] = here.get(state, 0) + parse_number(many)
 
 
-def _add_lasting_flow(look: IpvsReading, pid: int, rest: list[str]) -> None:
+def _add_udp_lifetime(look: IpvsReading, pid: int, rest: list[str]) -> None:
     vip, vport, dip, dport, seconds = rest
     service = f"{_ipvs.parse_address_columns(vip, vport)}/udp"
     look.lasts[pid, service, str(_ipvs.parse_address_columns(dip, dport))] = parse_number(seconds)
@@ -130,7 +130,7 @@ _DETAILS = {
     "file": _add_config_file,
     "line": _add_config_line,
     "conn": _add_connections,
-    "lasts": _add_lasting_flow,
+    "lasts": _add_udp_lifetime,
     "cut": lambda look, pid, _rest: look.cut.add(pid),
     "total": lambda look, pid, rest: look.totals.__setitem__(pid, _ipvs.parse_connection_total(rest)),
     "owner": _add_owner,

@@ -137,17 +137,17 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedLogFacts:
         raise NoEvidence(
             "no keepalived log was found in the journal, in /var/log, or in a file that keepalived writes to"
         )
-    told: dict[int, list[LogEvent]] = {}
+    logged: dict[int, list[LogEvent]] = {}
     reaches = HORIZON
     for pid, (source, lines) in logs.items():
-        told[pid] = parse_events((line for line in lines if not line.startswith("from ")), now, offset)
-        reaches = min(reaches, _compute_reach(source, lines, told[pid], now, offset))
-    standstills = [
+        logged[pid] = parse_events((line for line in lines if not line.startswith("from ")), now, offset)
+        reaches = min(reaches, _compute_reach(source, lines, logged[pid], now, offset))
+    stalls = [
         (now - event.at, event.detail)
         for event in parse_events(others.splitlines(), now, offset)
         if event.kind == "standstill"
     ]
-    routers = [_summarize_router(i, _select_events(i, instances, told), standstills, now) for i in instances]
+    routers = [_summarize_router(i, _select_events(i, instances, logged), stalls, now) for i in instances]
     if reaches < HORIZON and not any(r.flapping or r.late_now for r in routers):
         raise NoEvidence(f"the keepalived log goes back only {reaches:.0f} s; {HORIZON:.0f} s are needed")
     source = ", ".join(dict.fromkeys(sanitize_text(source, 120) for source, _ in logs.values()))
@@ -168,7 +168,7 @@ def _split_logs(lines: Sequence[str]) -> dict[int, tuple[str, list[str]]]:
     return found
 
 
-def _compute_reach(source: str, lines: Sequence[str], told: Sequence[LogEvent], now: float, offset: float) -> float:
+def _compute_reach(source: str, lines: Sequence[str], logged: Sequence[LogEvent], now: float, offset: float) -> float:
     """Return how many seconds a log goes back.
 
     A log that begins with keepalived's own start goes back far enough, because there was nothing before.
@@ -178,32 +178,32 @@ def _compute_reach(source: str, lines: Sequence[str], told: Sequence[LogEvent], 
     firsts = [
         at[0] for line in lines if line.startswith("from ") and (at := parse_log_line(line[5:] + " x: ", now, offset))
     ]
-    if any(event.kind == "start" for event in told):
+    if any(event.kind == "start" for event in logged):
         return HORIZON
     return max(0.0, min(HORIZON, now - min(firsts))) if firsts else 0.0
 
 
 def _select_events(
-    instance: VrrpInstance, others: Sequence[VrrpInstance], told: Mapping[int, Sequence[LogEvent]]
+    instance: VrrpInstance, others: Sequence[VrrpInstance], logged: Mapping[int, Sequence[LogEvent]]
 ) -> list[LogEvent]:
     """Return the log events of one router.
 
     They come from its own process. Those of a process that has ended count too, if no other router has the same name.
     """
-    own = told.get(instance.pid)
+    own = logged.get(instance.pid)
     if own is not None:
         return [event for event in own if event.name in ("", instance.name)]
     alive = {other.pid for other in others}
     alone = sum(other.name == instance.name for other in others) == 1
     return [
         event
-        for event in told.get(0, ())
+        for event in logged.get(0, ())
         if event.name in ("", instance.name) and (event.pid == instance.pid or (alone and event.pid not in alive))
     ]
 
 
 def _summarize_router(
-    instance: VrrpInstance, mine: Sequence[LogEvent], standstills: Sequence[tuple[float, str]], now: float
+    instance: VrrpInstance, mine: Sequence[LogEvent], stalls: Sequence[tuple[float, str]], now: float
 ) -> VrrpHistory:
     found: RouterHistory = build_history(mine, now, interval=instance.advert_interval, master_down=instance.master_down)
     noticed = (*found.stalls, *found.moves)
@@ -220,7 +220,7 @@ def _summarize_router(
         stalls=len(found.stalls),
         longest_stall=round(found.longest_stall, 3),
         last_stall=found.stalls[-1] if found.stalls else None,
-        stood_still=next((sanitize_text(told, 80) for ago, told in standstills if _is_near(ago, noticed)), ""),
+        stood_still=next((sanitize_text(message, 80) for ago, message in stalls if _is_near(ago, noticed)), ""),
         checks=[sanitize_text(name, 64) for name in found.checks[:10]],
         link_changes=found.links,
         refused=found.refused,

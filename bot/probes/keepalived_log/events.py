@@ -129,10 +129,10 @@ def parse_events(lines: Iterable[str], now: float, offset: float) -> list[LogEve
     """Return the events that matter for virtual routers, the oldest first."""
     found = []
     for line in lines:
-        told = parse_log_line(line[:600], now, offset)
-        if told is None:
+        parsed = parse_log_line(line[:600], now, offset)
+        if parsed is None:
             continue
-        at, pid, said = told
+        at, pid, said = parsed
         if repeated := _REPEATED.fullmatch(said):
             said = repeated[1]
         found += _classify_text(at, pid, said)
@@ -174,8 +174,8 @@ class RouterHistory:
     @property
     def cause(self) -> str:
         """Most frequent cause of the latest moves."""
-        told = Counter(cause for cause in self.causes[-_LATEST:] if cause != "handover")
-        return told.most_common(1)[0][0] if told else "handover" if self.causes else ""
+        counts = Counter(cause for cause in self.causes[-_LATEST:] if cause != "handover")
+        return counts.most_common(1)[0][0] if counts else "handover" if self.causes else ""
 
 
 def is_ongoing(ages: Sequence[float]) -> bool:
@@ -257,7 +257,7 @@ def _find_cause(
     """Return the cause of a move: the first kind of event found near enough to it."""
     before = master_down + 2.0
     leaves = event.detail != "BACKUP"
-    told = {
+    candidates = {
         "stall": _has_event_near(event, mine, "stall", _NEAR, _NEAR),
         "interface": event.detail == "FAULT" or _has_event_near(event, mine, "link", before, 1.0),
         "check": _has_event_near(event, mine, "check", before, 1.0),
@@ -269,4 +269,4 @@ def _find_cause(
     }
     # A return to BACKUP has the same cause as the move before it.
     other = last if not leaves and last else "election" if event.kind == "election" else "handover"
-    return next((cause for cause, holds in told.items() if holds), other)
+    return next((cause for cause, holds in candidates.items() if holds), other)

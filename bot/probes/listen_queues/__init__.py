@@ -132,16 +132,16 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> ListenFacts:
         crowded = crowds & _crowded_ports(queues.listeners)
         for listener in queues.listeners:
             owner = _describe_owner(namespaces.get(inode), owners.get(str(listener.inode)))
-            told = describe_server(owner, listener.local, namespaces.get(inode), configs, seen)
-            told["peak"] = peaks[listener.inode] if listener.inode else listener.recv_q
+            description = describe_server(owner, listener.local, namespaces.get(inode), configs, seen)
+            description["peak"] = peaks[listener.inode] if listener.inode else listener.recv_q
             was = drops.get(listener.inode)
             if seconds > 0 and was is not None and listener.drops is not None and listener.drops >= was:
-                told["dropped_per_second"] = round((listener.drops - was) / seconds, 3)
+                description["dropped_per_second"] = round((listener.drops - was) / seconds, 3)
             if listener.recv_q and listener.port in queues.waits:
-                told |= queues.waits[listener.port]
+                description |= queues.waits[listener.port]
             elif listener.recv_q and (inode, listener.port) in crowded:
-                told["wait"] = None
-            listeners.append(listener.model_copy(update=told))
+                description["wait"] = None
+            listeners.append(listener.model_copy(update=description))
     return ListenFacts(
         listeners=sorted(listeners, key=lambda q: (q.netns_label != "host", q.netns, q.port, q.local)),
         unseen=explain_barred("the limits of the accept queues", list(closed), label_namespaces(seen)),

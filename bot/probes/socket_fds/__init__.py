@@ -114,7 +114,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> SocketFdsFacts:
     spaces, units = get_known_facts(seen, "netns"), get_known_facts(seen, "units")
     namespaces = spaces.namespaces if isinstance(spaces, NetnsFacts) else {}
     services = units.of_pid if isinstance(units, UnitsFacts) else {}
-    mains = {unit.main_pid for unit in units.units.values()} if isinstance(units, UnitsFacts) else set()
+    main_pids = {unit.main_pid for unit in units.units.values()} if isinstance(units, UnitsFacts) else set()
     processes = []
     unseen = _explain_closed(summary.closed, stats)
     for pid, states in held.items():
@@ -134,7 +134,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> SocketFdsFacts:
             )
         member = parse_cgroup(groups.get(pid, ()))
         # A unit that runs containers is not the unit of the processes in them, except of the unit's own main process.
-        foreign = (member.container or member.pod) and pid not in mains
+        foreign = (member.container or member.pod) and pid not in main_pids
         unit = "" if foreign else services.get(str(pid), "") or member.unit
         processes.append(
             ProcessSockets(

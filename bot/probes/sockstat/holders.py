@@ -58,8 +58,10 @@ def parse_memory_holders(lines: Sequence[str], seen: JoinedFacts) -> list[Memory
     """Return the processes that use the memory, the largest first. Raises ParseError."""
     spaces, units = get_known_facts(seen, "netns"), get_known_facts(seen, "units")
     namespaces = spaces.namespaces if isinstance(spaces, NetnsFacts) else {}
-    told, processes = _split_lines(lines)
-    found = [_build_holder(words, processes, namespaces.get(words[0]) if words else None, units) for words in told]
+    socket_rows, processes = _split_lines(lines)
+    found = [
+        _build_holder(words, processes, namespaces.get(words[0]) if words else None, units) for words in socket_rows
+    ]
     return sorted(found, key=lambda holder: -holder.bytes)
 
 
@@ -67,11 +69,11 @@ def _split_lines(lines: Sequence[str]) -> tuple[list[list[str]], _ProcessFiles]:
     """Return the words of each `holds` line, and the process files that follow."""
     stats: dict[int, tuple[str, list[str]]] = {}
     groups: dict[int, list[str]] = {}
-    told: list[list[str]] = []
+    socket_rows: list[list[str]] = []
     for line in lines:
         words = line.split()
         if words[:1] == ["holds"]:
-            told.append(words[1:])
+            socket_rows.append(words[1:])
             continue
         for pid, file, text in parse_process_lines([line] if line else []):
             if file == "stat":
@@ -79,7 +81,7 @@ def _split_lines(lines: Sequence[str]) -> tuple[list[list[str]], _ProcessFiles]:
                 stats[pid] = command, fields
             else:
                 groups.setdefault(pid, []).append(text)
-    return told, _ProcessFiles(stats, groups)
+    return socket_rows, _ProcessFiles(stats, groups)
 
 
 def _build_holder(

@@ -75,7 +75,7 @@ def test_long_scripts_are_detected(line: str, lines: int, found: list[int]) -> N
 
 
 def test_no_python_string_holds_a_long_script() -> None:
-    files = [file for file in (ROOT / "bot").rglob("*.py") if not file.is_relative_to(ROOT / "bot" / "demo")]
+    files = (ROOT / "bot").rglob("*.py")
     assert [f"{file}:{line}" for file in files for line in find_long_scripts(file.read_text("utf-8"))] == []
 
 

@@ -71,19 +71,19 @@ def _read_with_ansible(
     draft: InventoryDraft, tree: AnsibleTree, files: Sequence[SourceFile], config: AnsibleConfig
 ) -> bool:
     """Let Ansible read all files if one of them is a plugin's. It may need the hosts of the others."""
-    strange = [file for file in files if file.kind in (Kind.PLUGIN, Kind.VAULT)]
-    if not strange:
+    unsupported = [file for file in files if file.kind in (Kind.PLUGIN, Kind.VAULT)]
+    if not unsupported:
         return False
     usable = [file.path for file in files if file.kind is not Kind.UNREADABLE]
     try:
         if is_installed(INVENTORY):
-            read_groups(tree, list_with_ansible(usable, config.folder), str(strange[0].path), draft.notes.append)
+            read_groups(tree, list_with_ansible(usable, config.folder), str(unsupported[0].path), draft.notes.append)
             draft.sources.update({str(path): INVENTORY for path in usable})
             return True
         reason = "which is not installed here. Install ansible-core, or run it elsewhere"
     except ConfigError as error:
         reason = f"and that says: {error}. To see more, run"
-    for file in strange:
+    for file in unsupported:
         plugin = file.value.get("plugin")
         what = f"configures the inventory plugin {plugin}" if plugin else "is encrypted with Ansible Vault"
         remedy = REMEDY.replace("--list", f"-i {file.path} --list")

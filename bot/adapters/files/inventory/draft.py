@@ -179,10 +179,10 @@ def _convert_known_hosts(value: Any, directory: Path) -> str | tuple[str, ...]:
         return _convert_path(text, directory)
     kind, _, blob = text.partition(" ")
     try:
-        told = b64decode(blob.split()[0], validate=True)
+        decoded = b64decode(blob.split()[0], validate=True)
     except (IndexError, ValueError):
-        told = b""
-    if kind.encode() not in told[: len(kind) + 4]:
+        decoded = b""
+    if kind.encode() not in decoded[: len(kind) + 4]:
         raise ValueError(f"must be a file or a whole public key ({kind} AAAA...), not {text[:60]!r}")
     return text
 
@@ -249,7 +249,7 @@ def build_inventory(draft: InventoryDraft, own: Path | None = None) -> Inventory
     for group, names in groups.items():
         for name in names:
             member_of[name].append(group)
-    _note_strange_labels(draft, values)
+    _note_unused_labels(draft, values)
     for name in draft.hosts if draft.nearer else ():
         if near := _collect_expected(draft, name, values[name].get("labels", {}), member_of[name]):
             values[name]["expect"] = {key: given.value for key, given in near.items()}
@@ -285,7 +285,7 @@ def _collect_expected(
     return found | {key: _merge_given(found.get(key), given) for key, given in own.items()}
 
 
-def _note_strange_labels(draft: InventoryDraft, values: Mapping[str, Mapping[str, Any]]) -> None:
+def _note_unused_labels(draft: InventoryDraft, values: Mapping[str, Mapping[str, Any]]) -> None:
     """Tell of labels of which something is expected, and that no host has."""
     labels = {f"{key}={value}" for settings in values.values() for key, value in settings.get("labels", {}).items()}
     for (kind, name), expected in draft.nearer.items():
@@ -378,9 +378,9 @@ def _check_jumps(draft: InventoryDraft, values: dict[str, dict[str, Any]]) -> No
                 draft.fault(place, f'jump host "{jump}" is not in the inventory{hint}; add it as a host')
         elif values[jump].get("transport", Transport.SSH) is not Transport.SSH:
             draft.fault_host(name, place, f'jump host "{jump}" does not use SSH; choose one that does')
-        elif (circle := _find_cycle(values, name)) and name == next(host for host in values if host in circle):
+        elif (cycle := _find_cycle(values, name)) and name == next(host for host in values if host in cycle):
             draft.fault_host(
-                name, place, f"jump hosts form a cycle: {' -> '.join(circle)}; remove `jump` from one of them"
+                name, place, f"jump hosts form a cycle: {' -> '.join(cycle)}; remove `jump` from one of them"
             )
 
 

@@ -74,8 +74,8 @@ def _read_group(
     for name in names:
         for key, given in settings.items() if name in own else ():
             before = shared[name].get(key)
-            quarrel = before is not None and before.shared.startswith("group ") and before.value != given.value
-            if quarrel and key not in own[name] and key != "labels":
+            conflict = before is not None and before.shared.startswith("group ") and before.value != given.value
+            if conflict and key not in own[name] and key != "labels":
                 assert before is not None
                 draft.fault(given.place, f'{key} of host "{name}" differs in {before.shared}; set it on the host')
             labels = _merge_labels(before, given) if key == "labels" else {}

@@ -168,9 +168,9 @@ def _list_empty_probes(case: PlaybookCase, playbook: Playbook, answered: Iterabl
 
     A probe that the playbook lists itself is without evidence then, and so is one that the case expects to be unknown.
     """
-    told = {*playbook.asked, *case.readings, *case.expect.unknown}
+    mentioned = {*playbook.asked, *case.readings, *case.expect.unknown}
     if case.recording is None and playbook.asked:
-        yield from (name for name in answered if name not in told)
+        yield from (name for name in answered if name not in mentioned)
 
 
 def _keep_for_comparison(of: PlaybookCase | OtherHost, name: str, visit: VisitResult, playbook: Playbook) -> KeptVisit:

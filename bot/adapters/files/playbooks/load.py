@@ -132,11 +132,11 @@ def _read_playbooks(
     links = check_links([checked.spec for _, checked in read], hidden, [one.layer for one, _ in read])
     for index, (one, checked) in enumerate(read):
         named = () if one.file.stem == checked.spec.name else (PlaybookError(("name",), "must be the file's name"),)
-        slips = [note for note in checked.notes if note.loads] if strict else ()
-        if wrong := [*named, *checked.wrong, *slips, *links[index]]:
+        warnings = [note for note in checked.notes if note.loads] if strict else ()
+        if wrong := [*named, *checked.wrong, *warnings, *links[index]]:
             broken.add(one.file)
-            told = [_name_other_place(fault, [other for other, _ in read]) for fault in wrong]
-            faults.extend(_format_errors(load(one.data, str(one.file)), told))
+            located = [_name_other_place(fault, [other for other, _ in read]) for fault in wrong]
+            faults.extend(_format_errors(load(one.data, str(one.file)), located))
     found = {checked.playbook.name: checked.playbook for _, checked in read if checked.playbook}
     if leave_out is not None:
         leave_out |= broken
@@ -257,17 +257,17 @@ def list_all_notes(directory: Path | PlaybookFolders, probes: Probes, actions: A
 
     Playbooks with errors have notes, too, so that an author corrects both at once.
     """
-    place, told = PlaybookFolders.of(directory), list[str]()
+    place, messages = PlaybookFolders.of(directory), list[str]()
     with suppress(ConfigError):  # `lint_playbooks` tells of a folder that cannot be read
         for one in read_layers(place).choose_files():
             if one.file.parent in place.own:
-                told += _list_notes_of_file(one, probes, actions)
-        told += [
+                messages += _list_notes_of_file(one, probes, actions)
+        messages += [
             f"{winner}: replaces {name} of playbook {playbook.name}; rename yours to use both"
             for playbook in load_valid_playbooks(place, probes, actions)[0].values()
             for name, winner in playbook.shadowed.items()
         ]
-    return told
+    return messages
 
 
 def _list_notes_of_file(one: ChosenFile, probes: Probes, actions: Actions) -> Sequence[str]:

@@ -56,15 +56,15 @@ class FileSweepConfig(OwnFile[SweepConfig]):
         except ConfigError:
             people, known = None, ""  # approvals report this error, or that there is no file; sweeps need neither
         file, content, version = self._read_file()
-        world = SweepReferences(self._inventory, self._playbooks, people)
-        return (version, known), lambda: self._parse(strict_yaml.load(content, str(file)), version, world)
+        references = SweepReferences(self._inventory, self._playbooks, people)
+        return (version, known), lambda: self._parse(strict_yaml.load(content, str(file)), version, references)
 
-    def _parse(self, document: Document, version: str, world: SweepReferences) -> SweepConfig:
+    def _parse(self, document: Document, version: str, references: SweepReferences) -> SweepConfig:
         """Raises PartlyValid if only some entries have errors."""
         try:
-            return convert_sweeps(document, version, world)
+            return convert_sweeps(document, version, references)
         except ConfigError as error:
-            found = keep_valid_entries(document, lambda part: convert_sweeps(part, version, world), self._value)
+            found = keep_valid_entries(document, lambda part: convert_sweeps(part, version, references), self._value)
             if found is None:
                 raise
             raise PartlyValid(str(error), *found) from None

@@ -205,5 +205,5 @@ def _check_jitter(sweep: Sweep) -> None:
 
 
 def _list_intervals(sweep: Sweep) -> Iterator[timedelta]:
-    dues = due_times_between(sweep, _SOME_MONDAY, _SOME_MONDAY + timedelta(days=400), _LOOKED_AT)
-    return (after - before for before, after in pairwise(dues))
+    due_times = due_times_between(sweep, _SOME_MONDAY, _SOME_MONDAY + timedelta(days=400), _LOOKED_AT)
+    return (after - before for before, after in pairwise(due_times))

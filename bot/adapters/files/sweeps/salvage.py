@@ -40,8 +40,8 @@ def keep_valid_entries(document: Document, convert: Convert, before: SweepConfig
         with suppress(ConfigError):
             part = convert(replace(document, value={key: top[key]} if key in top else {}))
         found = replace(found, **{key: getattr(part, key)})
-    told = [_say(kept, "stays as it was", "stay as they were"), _say([one.name for one in stopped])]
-    instead = ", and ".join(filter(None, told)) or "the sweeps run without what is wrong"
+    sentences = [_say(kept, "stays as it was", "stay as they were"), _say([one.name for one in stopped])]
+    instead = ", and ".join(filter(None, sentences)) or "the sweeps run without what is wrong"
     return replace(found, sweeps=sweeps, stopped=tuple(stopped)), instead
 
 

@@ -53,14 +53,14 @@ def summarize_store(database: Path) -> StoreSummary:
 def summarize_database(opened: sqlite3.Connection, database: Path) -> StoreSummary:
     """As `summarize_store`, on an open connection."""
     try:
-        (sound,) = opened.execute("PRAGMA quick_check(1)").fetchone()
+        (integrity,) = opened.execute("PRAGMA quick_check(1)").fetchone()
         known = dict(opened.execute("SELECT key, value FROM meta").fetchall())
         (entries,) = opened.execute("SELECT seq FROM tail WHERE id = 1").fetchone()
         found = StoreSummary(int(known["schema"]), str(known["epoch"]), int(entries), known.get(tables.MOVED, ""))
     except (sqlite3.Error, KeyError, TypeError, ValueError) as error:
         raise ConfigError(f"{database}: damaged, or not netdiag's store ({error})") from error
-    if sound != "ok":
-        raise ConfigError(f"{database}: damaged ({sound})")
+    if integrity != "ok":
+        raise ConfigError(f"{database}: damaged ({integrity})")
     return found
 
 
@@ -94,12 +94,12 @@ def unpack_backup(file: Path, into: Path, modes: Mapping[str, int]) -> frozenset
         with tarfile.open(file, "r:") as tar:
             members = {member.name: member for member in tar.getmembers() if member.isreg()}
             manifest = _read_manifest(tar, members, file)
-            for name, told in manifest.items():
+            for name, recorded in manifest.items():
                 source = tar.extractfile(members[name])
                 assert source is not None  # a regular file
                 with open(open_or_create(into / name, os.O_WRONLY, modes[name]), "wb") as target:
                     shutil.copyfileobj(source, target)
-                if (into / name).stat().st_size != told["size"] or _hash_file(into / name) != told["sha256"]:
+                if (into / name).stat().st_size != recorded["size"] or _hash_file(into / name) != recorded["sha256"]:
                     raise ConfigError(f"{file}: {name} in it is damaged (wrong size or checksum); use another backup")
                 flush_to_disk(into / name)
     except (tarfile.TarError, EOFError, KeyError, TypeError, ValueError) as error:

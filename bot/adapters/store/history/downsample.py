@@ -13,7 +13,7 @@ from sqlalchemy import ColumnElement, Table, delete, exists, func, literal, sele
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from bot.adapters.store import rows
-from bot.adapters.store import tables as small
+from bot.adapters.store import tables as store_tables
 from bot.adapters.store.history import series, tables
 from bot.adapters.store.history.rows import upsert_rows
 from bot.adapters.store.times import to_microseconds
@@ -67,7 +67,11 @@ def _select_old_rows(keep: Retention, now: datetime) -> Iterator[OldRows]:
     yield "settings", tables.settings, tables.settings.c.seen < year
     yield "norms", tables.norms, tables.norms.c.learnt < _compute_cutoff(now, keep.daily)
     # By kind, so that the index skips all values that stay.
-    yield "memory", small.memory, small.memory.c.kind.in_(EXPIRING_KINDS) & (small.memory.c.at < year)
+    yield (
+        "memory",
+        store_tables.memory,
+        store_tables.memory.c.kind.in_(EXPIRING_KINDS) & (store_tables.memory.c.at < year),
+    )
 
 
 async def _delete_rows(line: Transactions, keep: Retention, table: Table, old: ColumnElement[bool]) -> int:

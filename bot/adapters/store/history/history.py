@@ -6,9 +6,7 @@ from datetime import datetime
 
 import structlog
 
-from bot.adapters.store.history import downsample as thinning
-from bot.adapters.store.history import series, visits
-from bot.adapters.store.history import silences as hush
+from bot.adapters.store.history import downsample, series, silences, visits
 from bot.adapters.store.history import sweep_runs as runs
 from bot.adapters.store.history.rows import split_items
 from bot.adapters.store.write_lock import Transactions
@@ -160,36 +158,36 @@ class HistoryStore:
 
     async def thin(self, now: datetime) -> Mapping[str, int]:
         """Downsample and delete old data, in many short transactions; return how many rows went, by kind."""
-        return await thinning.downsample_history(self._line, self._retention, now)
+        return await downsample.downsample_history(self._line, self._retention, now)
 
     # --- baselines, silences and pauses --------------------------------------------------------------------------
 
     async def norms(self, subjects: Sequence[str]) -> Sequence[Baseline]:
         """The learned baselines of these subjects."""
         async with self._line.read_past() as connection:
-            return await hush.get_baselines(connection, subjects)
+            return await silences.get_baselines(connection, subjects)
 
     async def learn(self, norms: Sequence[Baseline]) -> None:
         """Store learned baselines."""
         async with self._line.alone() as connection:
-            await hush.put_baselines(connection, norms)
+            await silences.put_baselines(connection, norms)
 
     async def silences(self, *, now: datetime) -> Sequence[Silence]:
         """The silences in force."""
         async with self._line.read_past() as connection:
-            return await hush.get_silences(connection, now)
+            return await silences.get_silences(connection, now)
 
     async def silence(self, silence: Silence) -> None:
         """Add a silence, or store its end."""
         async with self._line.alone() as connection:
-            await hush.put_silence(connection, silence)
+            await silences.put_silence(connection, silence)
 
     async def pauses(self, *, now: datetime) -> Sequence[Pause]:
         """The pauses in force."""
         async with self._line.read_past() as connection:
-            return await hush.get_pauses(connection, now)
+            return await silences.get_pauses(connection, now)
 
     async def pause(self, pause: Pause) -> None:
         """Pause a sweep, or end its pause."""
         async with self._line.alone() as connection:
-            await hush.put_pause(connection, pause)
+            await silences.put_pause(connection, pause)

@@ -41,21 +41,21 @@ async def insert_new_runs(connection: AsyncConnection, noted: Sequence[SweepRun]
     """See `FleetHistory.note`."""
     if not noted:
         return []
-    times = sorted(fire.due for fire in noted)
-    near = fires.c.sweep.in_({fire.sweep for fire in noted}) & fires.c.due.between(times[0], times[-1])
+    times = sorted(run.due for run in noted)
+    near = fires.c.sweep.in_({run.sweep for run in noted}) & fires.c.due.between(times[0], times[-1])
     known = {
         (row["sweep"], row["due"])
         for row in await rows.fetch_all(connection, select(fires.c.sweep, fires.c.due).where(near))
     }
-    new = [fire for fire in noted if (fire.sweep, fire.due) not in known]
-    await upsert_rows(connection, fires, [_format_run(fire) for fire in new])
+    new = [run for run in noted if (run.sweep, run.due) not in known]
+    await upsert_rows(connection, fires, [_format_run(run) for run in new])
     return new
 
 
 async def update_heartbeat(connection: AsyncConnection, sweep: str, due: datetime, owner: str, now: datetime) -> bool:
     """See `FleetHistory.beat`."""
-    mine = (fires.c.sweep == sweep) & (fires.c.due == due) & (fires.c.owner == owner)
-    alive = mine & fires.c.phase.in_([phase.value for phase in ACTIVE_PHASES])
+    owned = (fires.c.sweep == sweep) & (fires.c.due == due) & (fires.c.owner == owner)
+    alive = owned & fires.c.phase.in_([phase.value for phase in ACTIVE_PHASES])
     return bool((await connection.execute(update(fires).where(alive).values(beat=now))).rowcount)
 
 
@@ -105,9 +105,9 @@ async def put_run(connection: AsyncConnection, fire: SweepRun) -> None:
     await upsert_rows(connection, fires, [_format_run(fire)])
 
 
-def _format_run(fire: SweepRun) -> Mapping[str, Any]:
-    digest = None if fire.digest is None else format_digest(fire.digest)
-    return format_row(fire, phase=fire.phase.value, why=escape_text(fire.why), digest=digest)
+def _format_run(run: SweepRun) -> Mapping[str, Any]:
+    digest = None if run.digest is None else format_digest(run.digest)
+    return format_row(run, phase=run.phase.value, why=escape_text(run.why), digest=digest)
 
 
 def format_digest(digest: Digest) -> bytes:

@@ -130,14 +130,14 @@ async def claim_notifications(
     connection: AsyncConnection, channel: str, said: Sequence[FaultNotification]
 ) -> Sequence[FaultNotification]:
     """See `FleetHistory.tell`."""
-    mine: list[FaultNotification] = []
+    notifications: list[FaultNotification] = []
     for some in split_items(said):
         held = await _get_faults_of_hosts(connection, {part.host for part in some})
         left = remaining_notifications(held, some, channel)
         marked = mark_notified(held, left, channel)
         await upsert_rows(connection, faults, [_format_fault_row(fault) for fault in marked])
-        mine += left
-    return tuple(mine)
+        notifications += left
+    return tuple(notifications)
 
 
 async def release_notifications(connection: AsyncConnection, channel: str, said: Sequence[FaultNotification]) -> None:
@@ -188,13 +188,13 @@ async def _put_settings(connection: AsyncConnection, hosts: Sequence[HostReport]
         await _put_settings_of(connection, {host.host: host.settings for host in some if host.settings}, at)
 
 
-async def _put_settings_of(connection: AsyncConnection, told: Mapping[str, Mapping[str, str]], at: datetime) -> None:
-    stored = await rows.fetch_all(connection, select(settings).where(settings.c.host.in_(told)))
+async def _put_settings_of(connection: AsyncConnection, by_host: Mapping[str, Mapping[str, str]], at: datetime) -> None:
+    stored = await rows.fetch_all(connection, select(settings).where(settings.c.host.in_(by_host)))
     held: dict[str, StoredSettings] = {row["host"]: json.loads(row["body"]) for row in stored}
     newer = {row["host"] for row in stored if row["seen"] > at}
     kept = [
         {"host": host, "seen": at, "body": json.dumps(_merge_settings(held.get(host, {}), values, to_microseconds(at)))}
-        for host, values in told.items()
+        for host, values in by_host.items()
         if host not in newer
     ]
     await upsert_rows(connection, settings, kept)

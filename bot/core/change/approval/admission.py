@@ -49,13 +49,13 @@ def admit_proposal(
     ]
     why = {old.change.id: _explain_replacement(old, new, now) for old in rivals}
     kept = [old for old in rivals if not why[old.change.id]]
-    stands = max(kept, key=lambda old: (OPEN_STATES.index(old.state), len(old.votes)), default=new)
+    survivor = max(kept, key=lambda old: (OPEN_STATES.index(old.state), len(old.votes)), default=new)
     moves = [
-        replace_change(old, stands, why[old.change.id] or "it was proposed twice", now)
+        replace_change(old, survivor, why[old.change.id] or "it was proposed twice", now)
         for old in rivals
-        if old.state is ChangeState.PENDING and old is not stands
+        if old.state is ChangeState.PENDING and old is not survivor
     ]
-    last = made if stands is new else ask_again(stands, new.asker, new.run, now)
+    last = made if survivor is new else ask_again(survivor, new.asker, new.run, now)
     return Admission(last.record, tuple(move for move in (*moves, last) if isinstance(move, Transitioned)))
 
 

@@ -66,7 +66,7 @@ def claim_change(
 
 
 def _judge_approval(
-    turn: TransitionRequest, standings: Mapping[str, Standing] | None, ground: Conditions
+    turn: TransitionRequest, standings: Mapping[str, Standing] | None, conditions: Conditions
 ) -> tuple[Vote, ...] | Decision:
     """The votes by which the change may be applied now, or the decision that it may not. Claim and intent both ask.
 
@@ -75,14 +75,14 @@ def _judge_approval(
     record = turn.record
     if turn.over:
         return turn.expire()
-    if ground.halted:
-        return turn.refuse(f"stopped by the kill switch: {ground.halted}")
-    if left := seconds_until_ready(record, ground.now):
+    if conditions.halted:
+        return turn.refuse(f"stopped by the kill switch: {conditions.halted}")
+    if left := seconds_until_ready(record, conditions.now):
         return turn.refuse(explain_rest(record, left))
-    asked = current_requirement(turn, ground)
+    asked = current_requirement(turn, conditions)
     if isinstance(asked, PolicyDenial):
         return turn.refuse(asked.reason)
-    votes, void = (record.votes, ()) if standings is None else _recount_votes(record, standings, ground, asked)
+    votes, void = (record.votes, ()) if standings is None else _recount_votes(record, standings, conditions, asked)
     people = max(asked.people, record.people)
     if len(votes) >= people:
         return votes
@@ -223,15 +223,17 @@ def settle_by_hand(
     return turn.move(outcome, data, reason=words, lease=None, settled_at=format_timestamp(ground.now))
 
 
-def _find_witness(record: ChangeRecord, standing: Standing, ground: Conditions, *, listed: bool) -> str | PolicyDenial:
+def _find_witness(
+    record: ChangeRecord, standing: Standing, conditions: Conditions, *, listed: bool
+) -> str | PolicyDenial:
     """The person who may approve this change by the policy in force, or why this actor may not."""
     asked: ApprovalRequirement | PolicyDenial = ApprovalRequirement(record.people, record.groups, 0, record.approval)
     if listed:
         plan = record.change.plan
         asked = find_requirement(
-            ground.policy, ground.host, plan.risk, reversible=bool(plan.inverse), action=record.change.action
+            conditions.policy, conditions.host, plan.risk, reversible=bool(plan.inverse), action=record.change.action
         )
-    return asked if isinstance(asked, PolicyDenial) else counted_voter(record, standing, ground.policy, asked)
+    return asked if isinstance(asked, PolicyDenial) else counted_voter(record, standing, conditions.policy, asked)
 
 
 def _idle_from(record: ChangeRecord) -> datetime:
@@ -284,7 +286,7 @@ def refuse_busy_host(record: ChangeRecord, other: str, now: datetime) -> Decline
 
 
 def _recount_votes(
-    record: ChangeRecord, standings: Mapping[str, Standing], ground: Conditions, asked: ApprovalRequirement
+    record: ChangeRecord, standings: Mapping[str, Standing], conditions: Conditions, asked: ApprovalRequirement
 ) -> tuple[tuple[Vote, ...], tuple[str, ...]]:
     """The votes that still count, one per person, and why the others do not."""
     counted: dict[str, Vote] = {}
@@ -294,7 +296,7 @@ def _recount_votes(
         if standing is None or standing.actor.key != vote.actor:
             void.append(f"{vote.person} could not be looked up")
             continue
-        name = counted_voter(record, standing, ground.policy, asked)
+        name = counted_voter(record, standing, conditions.policy, asked)
         if isinstance(name, PolicyDenial):
             void.append(name.reason)
         else:

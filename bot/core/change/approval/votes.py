@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from bot.core.audit import AuditEvent, limit_reason, limit_values
-from bot.core.change import policy as access
+from bot.core.change import policy as policy_rules
 from bot.core.change.approval.record import ChangeRecord, Conditions, Decision, Transitioned, Vote
 from bot.core.change.approval.transition_request import TransitionRequest
 from bot.core.change.approval.transition_table import TRANSITIONS, ChangeRequest, ChangeState
@@ -30,13 +30,13 @@ def required_approval(change: Change, ground: Conditions) -> ApprovalRequirement
         return PolicyDenial(f"the change is for {change.host}, not for {ground.host.name}")
     asked = []
     for action, risk, reversible in list_risks(change):
-        one = access.find_requirement(ground.policy, ground.host, risk, reversible=reversible, action=action)
+        one = policy_rules.find_requirement(ground.policy, ground.host, risk, reversible=reversible, action=action)
         if isinstance(one, PolicyDenial):
             return one
         asked.append(one)
-    if why := access.freeze_reason(ground.policy, ground.host, ground.now):
+    if why := policy_rules.freeze_reason(ground.policy, ground.host, ground.now):
         return PolicyDenial(f"changes are frozen on {change.host}: {why}")
-    return access.combine_requirements(ground.policy, asked)
+    return policy_rules.combine_requirements(ground.policy, asked)
 
 
 def create_proposal(
@@ -127,8 +127,8 @@ def deny_change(record: ChangeRecord, standing: Standing, reason: str, ground: C
     turn = TransitionRequest(record, ChangeRequest.DENY, standing.actor.key, ground.now)
     if late := turn.late:
         return turn.refuse(late)
-    allowed = access.find_eligible_voter(ground.policy, record.groups, standing)
-    who = access.find_person(ground.policy, standing.actor) or turn.actor
+    allowed = policy_rules.find_eligible_voter(ground.policy, record.groups, standing)
+    who = policy_rules.find_person(ground.policy, standing.actor) or turn.actor
     if isinstance(allowed, PolicyDenial) and (standing.fault or who not in names_of_requester(record, ground.policy)):
         return turn.refuse_voter(allowed)
     why = limit_reason(reason)
@@ -143,7 +143,7 @@ def revoke_vote(record: ChangeRecord, standing: Standing, ground: Conditions) ->
     turn = TransitionRequest(record, ChangeRequest.REVOKE, standing.actor.key, ground.now)
     if late := turn.late:
         return turn.refuse(late)
-    who = access.find_person(ground.policy, standing.actor) or turn.actor
+    who = policy_rules.find_person(ground.policy, standing.actor) or turn.actor
     votes = tuple(vote for vote in record.votes if vote.person != who and vote.actor != turn.actor)
     if len(votes) == len(record.votes):
         return turn.refuse(f"{who} has not approved this change")
@@ -175,9 +175,9 @@ def counted_voter(
     record: ChangeRecord, standing: Standing, policy: Policy, asked: ApprovalRequirement
 ) -> str | PolicyDenial:
     """The person whose vote counts under the rule at proposal and under the current one, or why it does not count."""
-    name = access.find_eligible_voter(policy, record.groups, standing)
+    name = policy_rules.find_eligible_voter(policy, record.groups, standing)
     if isinstance(name, str) and asked.groups != record.groups:
-        name = access.find_eligible_voter(policy, asked.groups, standing)
+        name = policy_rules.find_eligible_voter(policy, asked.groups, standing)
     if isinstance(name, PolicyDenial):
         return name
     if not policy.strangers_ask and not _is_requester_known(record, policy):
@@ -186,7 +186,7 @@ def counted_voter(
             f"{who} requested it but is not in the access policy: add them under `people`, then run it again"
         )
     if name in names_of_requester(record, policy) and not may_requester_vote(record, policy):
-        others = access.format_approvers(policy, asked.groups, without=names_of_requester(record, policy))
+        others = policy_rules.format_approvers(policy, asked.groups, without=names_of_requester(record, policy))
         who = f"an assistant of {name}" if is_by_assistant(record) else name
         return PolicyDenial(
             f"{who} requested this change, so somebody else must approve it: {others} ({record.approval})",
@@ -202,13 +202,13 @@ def is_by_assistant(record: ChangeRecord) -> bool:
 
 def may_requester_vote(record: ChangeRecord, policy: Policy) -> bool:
     """Whether the requester's own approval counts. It never does for what an assistant asked in their name."""
-    return not is_by_assistant(record) and access.may_approve_own(policy, strictest_risk(record.change))
+    return not is_by_assistant(record) and policy_rules.may_approve_own(policy, strictest_risk(record.change))
 
 
 def names_of_requester(record: ChangeRecord, policy: Policy) -> frozenset[str]:
     """Every name of the requester, under the policy at proposal and under the current one."""
     keys = (record.change.requester, record.asker)
-    return frozenset((*keys, *(name for key in keys if (name := access.find_person(policy, key)) is not None)))
+    return frozenset((*keys, *(name for key in keys if (name := policy_rules.find_person(policy, key)) is not None)))
 
 
 def _is_requester_known(record: ChangeRecord, policy: Policy) -> bool:
