@@ -138,7 +138,7 @@ class DeskService:
     async def _tabulate(  # noqa: PLR0917 - the parts of one request
         self,
         ask: RunRequest,
-        tell: Callable[[RunProgress], None],
+        on_progress: Callable[[RunProgress], None],
         observer: Observer,
         probes: Sequence[str],
         build: Callable[[Host, VisitResult], T],
@@ -148,11 +148,11 @@ class DeskService:
         hosts = select_hosts(self.inventory, ask.target)
         run, begun = new_run_id(self.clock), self.clock.now()
         done: dict[str, T] = {}
-        tell(RunProgress(run, 0, len(hosts), "reading " + shorten_names([host.name for host in hosts])))
+        on_progress(RunProgress(run, 0, len(hosts), "reading " + shorten_names([host.name for host in hosts])))
 
         async def each(host: Host, seen: VisitResult) -> None:
             done[host.name] = build(host, seen)
-            tell(RunProgress(run, len(done), len(hosts), f"{host.name}: {say(done[host.name])}"))
+            on_progress(RunProgress(run, len(done), len(hosts), f"{host.name}: {say(done[host.name])}"))
 
         await visit_hosts(observer, hosts, probes, at_once=self.concurrency, each=each)
         seconds = round((self.clock.now() - begun).total_seconds(), 3)

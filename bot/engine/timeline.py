@@ -74,11 +74,15 @@ class TimelineReader:
         read = {name for event in logged if event.kind == "HostsRead" for name in event.data.get("hosts") or ()}
         in_short = any("all_hosts" in event.data for event in logged)  # a large run names only those that are not ok
         unread = [] if in_short else [host for host in hosts if host.name not in read]
-        missing = (*self._list_forgotten(since, now, begins), *_tell_unread(unread), *fault)
+        missing = (*self._list_forgotten(since, now, begins), *_describe_unread(unread), *fault)
         cured = await self._find_cured(logged)
         left = [event for event in list_open_faults(courses) if not _is_cured(event, cured, faults)]
         still = merge_events(left, known)
-        holds = tuple([line async for line in self._tell_now(known, policy, names, now)]) if end == now else ()
+        holds = (
+            tuple([line async for line in self._describe_current_state(known, policy, names, now)])
+            if end == now
+            else ()
+        )
         return Timeline(tuple(known), since, end, merge_events(events, known), still, holds, missing)
 
     def _read_policy(self) -> tuple[Policy, Sequence[str]]:
@@ -98,7 +102,7 @@ class TimelineReader:
                     found[record.change.host, record.change.fingerprint] = parse_timestamp(event.at)
         return found
 
-    async def _tell_now(
+    async def _describe_current_state(
         self, hosts: Mapping[str, Host], policy: Policy, names: LogNames, now: datetime
     ) -> AsyncIterator[str]:
         """What whoever takes over must know: what waits, and what is silent or stopped."""
@@ -199,7 +203,7 @@ def _name_person(policy: Policy, key: str) -> str:
     return find_person(policy, key) or name_actor(key)
 
 
-def _tell_unread(hosts: Sequence[Host]) -> Iterator[str]:
+def _describe_unread(hosts: Sequence[Host]) -> Iterator[str]:
     if hosts:
         names = format_first_names([host.name for host in hosts], MAX_NAMES)
         yield f"netdiag did not read {names} in this time: faults may be missing"

@@ -137,18 +137,20 @@ def _judge_symptom(
     finding = next((found for found in report.findings if found.fingerprint == change.fingerprint), None)
     if finding is not None:
         return SymptomState(Effect.PERSISTS, proof or finding.summary, measures, (finding, seen))
-    doubt = next((one.reason for one in report.undecided if one.id == change.finding), None)
-    if doubt is not None:
-        return SymptomState(Effect.UNKNOWN, f"not known: {doubt}")
+    unknown_reason = next((one.reason for one in report.undecided if one.id == change.finding), None)
+    if unknown_reason is not None:
+        return SymptomState(Effect.UNKNOWN, f"not known: {unknown_reason}")
     harm = find_remaining_harm(playbook, change.finding, told.get("scope", {}), after, report.findings)
     if harm:
         # what is measured may be the harm itself
         return SymptomState(Effect.PERSISTS, proof if harm in proof else _join_sentences(harm, proof), measures)
     causes = causes_of(playbook, change.finding)
-    doubt = next((one.reason for one in report.undecided if one.id in causes), None)
-    doubt = doubt or find_lost_proof(playbook, change.finding, told.get("evidence", {}), after)
-    if doubt:
-        return SymptomState(Effect.UNKNOWN, f"the fault is gone, and it is not known whether users are served: {doubt}")
+    unknown_reason = next((one.reason for one in report.undecided if one.id in causes), None)
+    unknown_reason = unknown_reason or find_lost_proof(playbook, change.finding, told.get("evidence", {}), after)
+    if unknown_reason:
+        return SymptomState(
+            Effect.UNKNOWN, f"the fault is gone, and it is not known whether users are served: {unknown_reason}"
+        )
     cured = _join_sentences(told.get("relief", ""), proof)
     return SymptomState(Effect.RESOLVED, cured or "the finding is gone", measures)
 

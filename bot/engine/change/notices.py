@@ -88,7 +88,7 @@ class NoticeService:
                 return state
             async with self._telling:
                 called = await self._list_called(record, step)
-                return await self._tell(record, state, step, rules, called, on_card=on_card)
+                return await self._notify(record, state, step, rules, called, on_card=on_card)
 
     async def _list_called(self, record: ChangeRecord, step: NoticeStep) -> frozenset[str]:
         """Who was called at this step for the same fix elsewhere, which still waits."""
@@ -127,11 +127,11 @@ class NoticeService:
             if last is not None and now < last + REMIND_AGAIN:
                 minutes = math.ceil((last + REMIND_AGAIN - now).total_seconds() / 60)
                 return f"they were told a moment ago: try again in {minutes} min"
-            after = await self._tell(record, state, NoticeStep.REMIND, self.source.rules())
+            after = await self._notify(record, state, NoticeStep.REMIND, self.source.rules())
             told = after.notices[len(state.notices) :]
             return told if any(not notice.quiet for notice in told) else "nobody can be reminded now"
 
-    async def _tell(
+    async def _notify(
         self,
         record: ChangeRecord,
         state: NoticeState,

@@ -139,7 +139,7 @@ async def read_hosts(
 
 
 async def _read_together(
-    observer: HostReader, task: PlannedRun, index: RunIndex, tell: Callable[[RunProgress], None], *, at_once: int
+    observer: HostReader, task: PlannedRun, index: RunIndex, on_progress: Callable[[RunProgress], None], *, at_once: int
 ) -> None:
     """Read again at the same moment what has to be seen so, such as the routers of one address.
 
@@ -152,7 +152,7 @@ async def _read_together(
         index.add(index.visits[host.name].read_again(keep_visit(host, seen, shared, observer.clock.now())))
 
     for names in index.list_read_apart(at_once):
-        tell(RunProgress(task.run, total, total, f"reading {shorten_names(sorted(names))} again, together"))
+        on_progress(RunProgress(task.run, total, total, f"reading {shorten_names(sorted(names))} again, together"))
         hosts = [host for host in task.hosts if host.name in names]
         await visit_hosts(observer, hosts, required_by_playbooks(books), at_once=len(hosts), each=one)
 

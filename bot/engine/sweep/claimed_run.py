@@ -104,14 +104,14 @@ async def execute_claimed_run(
 
 
 async def _execute_run(
-    context: SweepContext, sweep: Sweep, run: SweepRun, tell: ProgressCallback | None
+    context: SweepContext, sweep: Sweep, run: SweepRun, on_progress: ProgressCallback | None
 ) -> SweepRun | None:
     told = run.phase is RunPhase.JUDGED
     try:
         async with asyncio.timeout(sweep.timeout + GRACE):
             if told:
                 return await context.runs.retell(sweep, run)
-            return await context.runs.run(sweep, run, tell=tell)
+            return await context.runs.run(sweep, run, tell=on_progress)
     except TimeoutError:
         why = f"it did not finish within {format_exact_duration(int(sweep.timeout + GRACE))}"
     except NetdiagError as error:

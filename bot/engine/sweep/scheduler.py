@@ -128,7 +128,7 @@ class Scheduler:
             await self._check_sweeps(plan, now, self._reason_for_missed_runs(now, loop))
             if self._tasks is not None and not self.only and plan.stopped != self._stopped and not self._telling:
                 self._telling = True
-                self._tasks.create_task(self._tell_stopped_sweeps(plan))
+                self._tasks.create_task(self._report_stopped_sweeps(plan))
         except (JournalDown, NetdiagError) as error:
             if self.trouble != str(error):
                 log.warning("sweeps.paused", why=str(error))
@@ -140,7 +140,7 @@ class Scheduler:
             self.trouble, self._last = "", _CheckTime(now, loop)
         return plan
 
-    async def _tell_stopped_sweeps(self, plan: SweepConfig) -> None:
+    async def _report_stopped_sweeps(self, plan: SweepConfig) -> None:
         """Tell channels of sweeps with errors. The chat may take minutes, and the other sweeps do not wait for it."""
         try:
             if await tell_stopped_sweeps(self.bench, plan):

@@ -126,7 +126,7 @@ class Sweeper:
     # --- reading -------------------------------------------------------------------------------------------------
 
     async def _execute_run(
-        self, sweep: Sweep, run: SweepRun, task: PlannedRun, tell: Callable[[RunProgress], None] | None
+        self, sweep: Sweep, run: SweepRun, task: PlannedRun, on_progress: Callable[[RunProgress], None] | None
     ) -> SweepRun:
         receipt = await self._post_parent_message(sweep, run, task)
         seen: dict[str, Snapshot] = {}
@@ -141,14 +141,14 @@ class Sweeper:
                 seen[host.name] = pack_snapshot(visit, planned_with)  # a change may be proposed from it
             return await paths.find_causes(host, report)
 
-        reporter = ProgressReporter(self.herald, sweep, receipt, tell)
+        reporter = ProgressReporter(self.herald, sweep, receipt, on_progress)
         async with asyncio.TaskGroup() as tasks:
             beating = tasks.create_task(reporter.run())
             hosts = await read_hosts(
                 paths, task, reporter.heard, at_once=self.concurrency, each=each, readers=self.readers
             )
             beating.cancel()
-        mine, report = await self._store_result(sweep, run, task, hosts, seen, tell)
+        mine, report = await self._store_result(sweep, run, task, hosts, seen, on_progress)
         if mine is None:
             log.warning("sweep.taken.over", sweep=sweep.name, due=format_timestamp(run.due))
             return run
@@ -163,7 +163,7 @@ class Sweeper:
         task: PlannedRun,
         hosts: Sequence[HostReport],
         seen: Mapping[str, Snapshot],
-        tell: Callable[[RunProgress], None] | None,
+        on_progress: Callable[[RunProgress], None] | None,
     ) -> tuple[SweepRun | None, Report]:
         """Evaluate and store what was read. While the store is full or locked it is kept, and tried again.
 
@@ -177,8 +177,8 @@ class Sweeper:
             except JournalDown as error:
                 why, failures = str(error), failures + 1
             log.warning("sweep.not.stored", sweep=sweep.name, due=format_timestamp(run.due), fault=why)
-            if tell is not None:
-                tell(RunProgress(task.run, len(hosts), len(hosts), f"waiting for the store: {why}"))
+            if on_progress is not None:
+                on_progress(RunProgress(task.run, len(hosts), len(hosts), f"waiting for the store: {why}"))
             if failures > 1:
                 await self.trouble(sweep, why)
             await asyncio.sleep(self.store_again)

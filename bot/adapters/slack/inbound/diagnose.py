@@ -207,7 +207,7 @@ class DiagnosisCommands:
         try:
             match outcome:
                 case Report():
-                    await self._tell_verdict(where, command, posted, outcome)
+                    await self._post_verdict(where, command, posted, outcome)
                 case PathReport():
                     message = path_message(outcome)
                     told = await self._post_answer(where, posted, message, run_id, loud=outcome.seconds > LONG_RUN)
@@ -231,7 +231,7 @@ class DiagnosisCommands:
         finally:
             await self._cards.release(run_id)
 
-    async def _tell_verdict(
+    async def _post_verdict(
         self, where: RequestOrigin, command: Command, posted: PostedMessage, report: Report
     ) -> None:
         """Post what was found, and tell older messages about the same hosts."""

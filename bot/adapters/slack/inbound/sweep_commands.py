@@ -7,7 +7,7 @@ import structlog
 
 from bot.adapters.slack.command import Command, CommandWord, parse_pause
 from bot.adapters.slack.views import halt
-from bot.adapters.slack.views import sweeps as plans
+from bot.adapters.slack.views import sweeps as sweep_view
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import Message
 from bot.core.change.approval import Declined
@@ -58,9 +58,9 @@ class SlackSweepCommands:
         try:
             match command.word:
                 case CommandWord.SWEEPS:
-                    return plans.format_sweep_table(await self.board(), self.clock.now(), self.name)
+                    return sweep_view.format_sweep_table(await self.board(), self.clock.now(), self.name)
                 case CommandWord.SILENCES:
-                    return plans.format_silences(await self.silent(), self.name)
+                    return sweep_view.format_silences(await self.silent(), self.name)
                 case CommandWord.HALT | CommandWord.RESUME:
                     return await self._set_kill_switch(command, await self.directory.standing(actor.key), channel)
                 case word:
@@ -82,16 +82,16 @@ class SlackSweepCommands:
 
     async def _control_sweep(self, command: Command, standing: Standing) -> Message:
         if self.sweeps is None:
-            raise RequestError(plans.NO_SWEEPS)
+            raise RequestError(sweep_view.NO_SWEEPS)
         verb, _, rest = command.rest.partition(" ")
         if verb == "now":
             run = await self.sweeps.now(command.target, standing)
             known = {one.sweep.name: one.sweep.channel for one in (await self.sweeps.list()).sweeps}
-            return plans.confirm_sweep_start(run, known.get(run.sweep, ""))
+            return sweep_view.confirm_sweep_start(run, known.get(run.sweep, ""))
         if verb == "resume":
-            return plans.confirm_resume(await self.sweeps.resume(command.target, standing))
+            return sweep_view.confirm_resume(await self.sweeps.resume(command.target, standing))
         seconds, why = parse_pause(rest)
-        return plans.confirm_pause(
+        return sweep_view.confirm_pause(
             await self.sweeps.pause(command.target, standing, seconds=seconds, why=why), self.name
         )
 
@@ -129,8 +129,10 @@ class SlackSweepCommands:
         if self.silences is None:
             raise RequestError("Silences are not available: this bot keeps no history of the hosts.")
         if command.word is CommandWord.UNSILENCE:
-            return plans.confirm_silence_end(await self.silences.end(command.target, standing))
-        return plans.confirm_silence(await self.silences.add(silence.parse_silence(command.rest), standing), self.name)
+            return sweep_view.confirm_silence_end(await self.silences.end(command.target, standing))
+        return sweep_view.confirm_silence(
+            await self.silences.add(silence.parse_silence(command.rest), standing), self.name
+        )
 
 
 def inbox_kind(command: Command) -> str:

@@ -84,7 +84,7 @@ class WishCommands:
             log.exception("slack.wish.failed", user=where.user)
             await self._refuse(job, where, command, BROKEN)
         else:
-            await self._tell_card(job, where, record, asked_before=before is not None)
+            await self._announce_card(job, where, record, asked_before=before is not None)
         finally:
             self.cards.drop(run)
 
@@ -100,7 +100,7 @@ class WishCommands:
         view = form.build_wish_form(self.catalog, origin, command, targets, said)
         await self._update(job.body, view)  # if people chose something else meanwhile, the newer form stays
 
-    async def _tell_card(self, job: Job, where: RequestOrigin, record: ChangeRecord, *, asked_before: bool) -> None:
+    async def _announce_card(self, job: Job, where: RequestOrigin, record: ChangeRecord, *, asked_before: bool) -> None:
         """Lead to the card. In a channel the new one speaks for itself."""
         card = await CardReceipt.of(self.journal, record.change.id)
         said = "This is asked for already, and waits for approval." if asked_before else "It waits for approval."

@@ -81,11 +81,11 @@ class AlertVerdicts:
         harm = [cause for cause in build_verdict(report).causes if cause.severity is Severity.CRITICAL]
         async with self._turns.setdefault(alert.channel, asyncio.Lock()):
             chosen = await self._choose_message(alert, report.run, harm, claim) if harm else ""
-            posted = await self._tell_apart(alert.channel, chosen, report) if chosen else None
+            posted = await self._post_separately(alert.channel, chosen, report) if chosen else None
         if posted is not None and alert.ts:
             await self._link(alert, posted, chosen, report)
         elif alert.ts:
-            await self._tell_within(alert, report)
+            await self._report_in_alert(alert, report)
         elif posted is None:
             self.follower.drop(report.run)
             return
@@ -111,7 +111,7 @@ class AlertVerdicts:
             await self.journal.replace(value_kinds.SLACK_HARM, run, {"run": chosen})
         return chosen
 
-    async def _tell_apart(self, channel: str, chosen: str, report: Report) -> PostedMessage:
+    async def _post_separately(self, channel: str, chosen: str, report: Report) -> PostedMessage:
         """Tell it in the message of the run `chosen`: its own, or one that is there and takes what was found."""
         parent = await ParentMessage.of(self.journal, chosen)
         if parent is None:
@@ -145,7 +145,7 @@ class AlertVerdicts:
         verdict = build_verdict(whole).model_copy(update={"causes": causes})
         await verdicts.widen(chosen, verdict, render.build_run_footer(verdict, chosen, whole.target), run)
 
-    async def _tell_within(self, alert: MessageLocation, report: Report) -> None:
+    async def _report_in_alert(self, alert: MessageLocation, report: Report) -> None:
         """Put the diagnosis into the message of the alert.
 
         A second diagnosis of the same message is a reply, and so is one that found nothing wrong but knows not all.

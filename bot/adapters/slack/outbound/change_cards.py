@@ -255,7 +255,7 @@ class ChangeCards:
                 record = await self.journal.get(key) or record
                 shown = await self._update_card(record, urgency)
             if shown is not None:  # without the lock: the next one who decides waits for the card alone
-                await self._tell_others(record, *shown)
+                await self._notify_others(record, *shown)
         except SlackApiError as error:
             fault = error_code(error)
             if fault in PERMANENT_ERRORS or fault in CANNOT_POST:
@@ -295,7 +295,7 @@ class ChangeCards:
             await edit_if_changed(self.api, self.journal, record.change.id, receipt, message, urgency)
         return receipt, around
 
-    async def _tell_others(self, record: ChangeRecord, receipt: CardReceipt, around: CardContext) -> None:
+    async def _notify_others(self, record: ChangeRecord, receipt: CardReceipt, around: CardContext) -> None:
         """Tell what became of the change wherever somebody reads of it."""
         await self._post_final_state(record, receipt, around)
         await self.verdicts.follow(record)

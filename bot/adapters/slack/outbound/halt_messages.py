@@ -77,13 +77,13 @@ class HaltMessages:
             stop = await self.desk.standstill()
             told = self._told = self._told or await ToldChannels.of(self.journal)
             if stop:
-                await self._tell_stop(stop, told, typed_in)
+                await self._announce_stop(stop, told, typed_in)
             elif not told.over:
-                await self._tell_end(told, "")
+                await self._announce_resume(told, "")
             elif typed_in and told.key and typed_in not in told.channels:
-                await self._tell_end(told, typed_in)
+                await self._announce_resume(told, typed_in)
 
-    async def _tell_stop(self, stop: Standstill, told: ToldChannels, typed_in: str) -> None:
+    async def _announce_stop(self, stop: Standstill, told: ToldChannels, typed_in: str) -> None:
         key = stop.key if told.over else told.key  # a file may go on where the switch ends: that is the same standstill
         known = await self._find_channels(stop) if told.over else told.channels
         if typed_in and typed_in not in known and not await find_channel_problem(self.api, typed_in):
@@ -100,7 +100,7 @@ class HaltMessages:
             call = f"{key}:call:{len(stop.switch.clearing)}"
             await self._put(known[0], call, halt.call_message(stop), under=f"{key}:{known[0]}")
 
-    async def _tell_end(self, told: ToldChannels, typed_in: str) -> None:
+    async def _announce_resume(self, told: ToldChannels, typed_in: str) -> None:
         ended = await read_ended_switch(self.journal)
         if ended is not None and ended.why != told.why:
             ended = None  # a file had stopped them

@@ -56,7 +56,7 @@ class SilentChannels:
             return
         self.count(reason)
         try:
-            await self._tell_once(channel, reason)
+            await self._notify_once(channel, reason)
         except JournalDown:
             log.exception("slack.silent.unread", channel=channel)
 
@@ -77,15 +77,15 @@ class SilentChannels:
         else:
             reason = _judge_channel(found) or (before if before == ONLY_POSTING_TELLS else "")
         if reason:
-            await self._tell_once(channel, reason)
+            await self._notify_once(channel, reason)
         elif before:
             await self.forget(channel)
         return REASONS.get(reason, ("", ""))
 
-    async def _tell_once(self, channel: str, reason: str) -> None:
+    async def _notify_once(self, channel: str, reason: str) -> None:
         known = await self.journal.recall(value_kinds.SLACK_SILENT, channel)
         if known is None or known.get("reason") != reason:
-            told = await self._tell_owners(channel, reason)
+            told = await self._notify_owners(channel, reason)
             await self.journal.replace(value_kinds.SLACK_SILENT, channel, {"reason": reason if told else ""})
 
     async def forget(self, channel: str) -> None:
@@ -94,7 +94,7 @@ class SilentChannels:
         if known is not None and known.get("reason"):
             await self.journal.replace(value_kinds.SLACK_SILENT, channel, {"reason": ""})
 
-    async def _tell_owners(self, channel: str, reason: str) -> bool:
+    async def _notify_owners(self, channel: str, reason: str) -> bool:
         """Send each owner one message. Returns False if Slack could not be reached."""
         wrong, remedy = REASONS[reason]
         uses, reached = self.uses(channel), True

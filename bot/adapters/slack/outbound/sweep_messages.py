@@ -116,7 +116,7 @@ class SlackSweepMessages:
                 posted = await self._post_final(sweep.channel, key, digest_view.quiet_message(sweep, digest))
                 await RunThread(posted.channel, posted.ts).keep(self.journal, digest.run)
             else:
-                posted = await self._tell_digest(sweep, key, digest, report, pictures)
+                posted = await self._publish_digest(sweep, key, digest, report, pictures)
             if report is not None and not sweep.params:
                 with suppress(JournalDown):  # the digest is told all the same
                     await self.follower.verdicts.compare(report, posted)
@@ -126,7 +126,7 @@ class SlackSweepMessages:
 
         return bool(await self._try_call(sweep.channel, key, tell))
 
-    async def _tell_digest(
+    async def _publish_digest(
         self, sweep: Sweep, key: str, digest: Digest, report: Report | None, pictures: Sequence[Picture]
     ) -> PostedMessage:
         """Post a digest with its thread, and store what its later life and its buttons need."""

@@ -191,8 +191,8 @@ def is_digest_shortened(digest: Digest) -> bool:
     crowds = [len(item.places) > MAX_HOST_NAMES for item in digest.items] + [
         len(still.hosts) > MAX_HOST_NAMES for still in digest.open
     ]
-    blind = [len(blind.hosts) > MAX_HOST_NAMES for blind in digest.blind]
-    return any([*many, *crowds, *blind, len(digest.open) > MAX_OPEN, len(digest.blind) > MAX_UNKNOWN])
+    unknown = [len(unknown.hosts) > MAX_HOST_NAMES for unknown in digest.blind]
+    return any([*many, *crowds, *unknown, len(digest.open) > MAX_OPEN, len(digest.blind) > MAX_UNKNOWN])
 
 
 def full_digest_text(sweep: Sweep, digest: Digest) -> str:
@@ -217,8 +217,8 @@ def full_digest_text(sweep: Sweep, digest: Digest) -> str:
             f"still open: {SEVERITY_LABELS[still.severity]} {still.id}, oldest since {format_timestamp(still.oldest)}",
         ]
         lines.append(f"  {', '.join(still.hosts)}")
-    for blind in digest.blind:
-        lines += ["", f"? {sanitize_text(blind.reason, 1_000)}", f"  {', '.join(blind.hosts)}"]
+    for unknown in digest.blind:
+        lines += ["", f"? {sanitize_text(unknown.reason, 1_000)}", f"  {', '.join(unknown.hosts)}"]
     lines += [""] + [f"suppressed: {row}" for row in _suppressed_lines(digest)]
     return "\n".join(lines) + "\n"
 

@@ -195,7 +195,7 @@ def _host_blocks(host: HostReport, report: Report, pages: str, check_path: str, 
         yield rich_text_block(text_line(text_run("No fix is offered", bold=True)), bullet_list(rows[:MAX_NAMES]))
     unknown = order.reasons_for_unknown(host)
     if unknown:
-        lines: list[Element | str] = [_doubt_line(doubt) for doubt in unknown[:MAX_NAMES]]
+        lines: list[Element | str] = [_unknown_line(reason) for reason in unknown[:MAX_NAMES]]
         remedy = [text_line(end_sentence(host.not_root[:1].upper() + host.not_root[1:]))] if host.not_root else []
         title = text_line(text_run(f"Not known of {host.host}", bold=True))
         yield rich_text_block(title, *remedy, bullet_list(lines))
@@ -260,20 +260,20 @@ def _further_places(left: Sequence[Finding]) -> Iterator[Element]:
         yield text_line(f"and {len(left) - 8} more in the whole report")
 
 
-def _doubt_line(doubt: UnknownReason) -> Element:
+def _unknown_line(reason: UnknownReason) -> Element:
     """One reason for missing evidence, with the checks that it affects."""
-    what = format_count(len(doubt.checks), "check") if doubt.checks else "Some facts"
-    clear = " (nothing wrong as far as can be seen)" if doubt.clear else ""
-    names = f" ({format_first_names([sanitize_text(name, 80) for name in doubt.checks], 8)})" if doubt.checks else ""
-    return text_line(text_run(f"{what}{clear}: ", bold=True), text_run(f"{doubt.reason}{names}"))
+    what = format_count(len(reason.checks), "check") if reason.checks else "Some facts"
+    clear = " (nothing wrong as far as can be seen)" if reason.clear else ""
+    names = f" ({format_first_names([sanitize_text(name, 80) for name in reason.checks], 8)})" if reason.checks else ""
+    return text_line(text_run(f"{what}{clear}: ", bold=True), text_run(f"{reason.reason}{names}"))
 
 
 def _unknown_rows(host: HostReport, most: int) -> list[str]:
     """What could not be determined, one line per reason."""
     return [
-        f"{sanitize_text(doubt.reason, 400)}: "
-        f"{format_first_names([sanitize_text(name, 80) for name in (*doubt.probes, *doubt.checks)], most)}"
-        for doubt in order.reasons_for_unknown(host)
+        f"{sanitize_text(reason.reason, 400)}: "
+        f"{format_first_names([sanitize_text(name, 80) for name in (*reason.probes, *reason.checks)], most)}"
+        for reason in order.reasons_for_unknown(host)
     ]
 
 

@@ -5,7 +5,7 @@ from datetime import datetime
 from types import MappingProxyType
 from typing import Any
 
-from bot.adapters.slack.views import sweeps as plans
+from bot.adapters.slack.views import sweeps as sweep_view
 from bot.adapters.slack.views.answers import PastRun
 from bot.adapters.slack.views.approver_notice import deadline_element, describe_harm, join_names
 from bot.adapters.slack.views.blocks import (
@@ -69,11 +69,11 @@ def build_home_view(
     if pending is not None and not halted:
         halt = build_button(HALT, "Stop all changes…", meaning="Stop all changes on every host, with a reason")
         blocks += [{"type": "actions", "elements": [halt]}]
-    sweeps = list(plans.format_sweep_lines(board, now))
+    sweeps = list(sweep_view.format_sweep_lines(board, now))
     if sweeps:
         blocks += [header_block("Sweeps"), rich_text_block(bullet_list(sweeps))]
     if silences:
-        rows = bullet_list(plans.format_silence(one) for one in silences[:MAX_ROWS])
+        rows = bullet_list(sweep_view.format_silence(one) for one in silences[:MAX_ROWS])
         blocks += [header_block("Silenced"), rich_text_block(rows)]
     return {"type": "home", "blocks": [*blocks, context_block(f"{name} help lists every command.")]}
 

@@ -176,6 +176,6 @@ def _unknown_reasons(host: HostPods, labels: int) -> list[str]:
     found = [
         *host.unread,
         *unexplained_probes(host),
-        *(format_unknown_cells(doubt, labels) for doubt in group_unknown_cells(host)),
+        *(format_unknown_cells(unknown, labels) for unknown in group_unknown_cells(host)),
     ]
     return [sanitize_text(reason, 600 if labels <= MAX_PROBLEMS else 20_000) for reason in found]

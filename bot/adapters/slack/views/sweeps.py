@@ -169,7 +169,7 @@ def _run_outcome(run: SweepRun) -> str:
         return f"{run.phase}{': ' + sanitize_text(run.why, 60) if run.why else ''}"
     news = sum(item.news not in ENDED_OR_BETTER for item in run.digest.items)
     told = [f"{news} news"] * (news > 0) + [f"{len(run.digest.open)} open"] * bool(run.digest.open)
-    blind = len({host for blind in run.digest.blind if blind.whole for host in blind.hosts})
-    told += [f"{format_count(blind, 'host')} unknown"] * (blind > 0)
+    unknown = len({host for unknown in run.digest.blind if unknown.whole for host in unknown.hosts})
+    told += [f"{format_count(unknown, 'host')} unknown"] * (unknown > 0)
     untold = " (not told yet)" if run.phase is RunPhase.JUDGED else ""
     return (", ".join(told) or "nothing to tell") + untold
