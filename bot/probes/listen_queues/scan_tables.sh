@@ -33,14 +33,14 @@ heads() { # table, threshold, ...; sets $crowd to the tables in which a listener
   done
   set +f; unset IFS
 }
-row() { # the fields of a row; with fewer than six it was truncated
+row() { # the fields of a row; with fewer than six it was cut off
   case $4${6:+.} in
     0A.) n=$(( 0x${5#*:} )); [ $n -le "$most" ] || most=$n ;;
     03. | st. | '' | *[!.]) ;;
     *) over=yes ;;
   esac
 }
-reached() { # threshold; reads the rest of a table that was truncated before the end of its listeners
+reached() { # threshold; reads the rest of a table that was cut off before the end of its listeners
   [ "$most" -lt "$1" ] || return 0
   [ -z "$over" ] && [ "$size" -ge "$HEAD_BYTES" ] && waits "$table" "$1"
 }
