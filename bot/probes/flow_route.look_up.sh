@@ -21,7 +21,7 @@ look() { # label, arguments of `ip route get`; prints the route, interface and n
   echo "neighbour $(at ip -o neigh show to "$next" dev "$device")"
 }
 found=
-# Prefer the host's name if it resolves, as applications do. The inventory may have a different address.
+# Prefer the name, as applications do: the inventory may have another address.
 if [ -n "$flow_name" ] && [ -z "$flow_known" ]; then
   found=$(resolve "$flow_name" timeout 3) || [ $? = 127 ] || exit 125
 fi
@@ -39,7 +39,7 @@ if [ -z "$flow_source" ]; then
   look forth "$flow_to"
   [ -z "$source" ] || [ "$source" = "$flow_to" ] || look back "$source" from "$flow_to" iif "$device"
 else
-  # The ingress interface is the one with the address that was contacted, or else the one that replies would leave by.
+  # The ingress interface has the contacted address, or else is the one that replies leave by.
   [ -n "$flow_card" ] || [ -z "$flow_via" ] ||
     flow_card=$(at ip -o addr show to "$flow_via" | awk '{ print $2; exit }')
   [ -n "$flow_card" ] || flow_card=$(at ip -o route get "$flow_source" | sed -n 's/.* dev \([^ ]*\).*/\1/p')

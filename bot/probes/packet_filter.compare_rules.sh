@@ -28,7 +28,7 @@ done
   }'
 # shellcheck disable=SC2154 # set by other parts of the program: ip
 $ip -o -4 addr show
-# find unanswered connections, and check whether the host's conntrack table has them; a large table is slow to read
+# look up unanswered connections in conntrack, unless the table is large
 count=$(cat /proc/sys/net/netfilter/nf_conntrack_count 2>/dev/null) || exit 0
 [ -n "$guests" ] && [ "$count" -gt 0 ] && [ "$count" -le 50000 ] && [ -r /proc/net/nf_conntrack ] || exit 0
 awk -v guests="$guests" '

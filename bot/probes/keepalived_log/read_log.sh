@@ -2,7 +2,7 @@
 
 pids=$PLAN seen=
 date '+now %s %z'
-end() { # prints clock jumps and stalls logged by chronyd or the kernel, if they could explain an event, and exits
+end() { # prints clock jumps and stalls that could explain an event, and exits
   case $seen in *"timer expired"* | *"Entering "*) ;; *) exit 0 ;; esac
   echo '-- others'
   if [ -d /run/systemd/journal ] && command -v journalctl >/dev/null; then
