@@ -24,6 +24,7 @@ from bot.core.change.approval import (
     Transitioned,
 )
 from bot.core.change.change import Change
+from bot.core.change.host_program import DEFAULT_LAYOUT, longest_duration
 from bot.core.change.policy import ApproverGroup, Policy, PolicyRule, Refusal, RuleApproval
 from bot.core.hosts.host import Host
 from bot.core.hosts.window import TimeWindow
@@ -32,7 +33,7 @@ from bot.core.report.report import Risk
 from bot.core.timestamps import format_timestamp, parse_timestamp
 from tests import phrases
 from tests.adapters.slack.fake_slack import finding
-from tests.fakes.approval import ALICE, BOB, CAROL, DAVE, HOST, POLICY, change, ground, proposed, slack, terminal
+from tests.fakes.approval import ALICE, BOB, CAROL, DAVE, HOST, POLICY, change, ground, plan, proposed, slack, terminal
 from tests.fakes.clock import START
 
 LATER = START + timedelta(seconds=10)
@@ -614,6 +615,18 @@ def test_a_claim_is_not_taken_from_an_owner_whose_lease_holds() -> None:
     assert declined(approval.end_expired_claim(claimed(), LATER)) == "one has claimed it until 2030-05-13T09:01:15Z"
 
 
+def test_a_lease_covers_the_limit_of_every_step_and_ends_on_time() -> None:
+    slow = plan().model_copy(update={"steps": plan().steps * 2, "takes": 7, "step_limit": 100})
+    record = claimed(approved(proposed(change(plan=slow))))
+    end = START + timedelta(seconds=approval.CLAIM_LEASE + 7 + 2 * 100)
+    assert record.lease == format_timestamp(end)
+    assert not approval.has_claim_ended(record, end - timedelta(seconds=1))
+    assert approval.has_claim_ended(record, end)
+    earliest = START - approval.CLOCK_TOLERANCE
+    assert not approval.has_claim_ended(record, earliest)
+    assert approval.has_claim_ended(record, earliest - timedelta(seconds=1))
+
+
 def test_an_owner_lost_before_the_intent_leaves_it_approved_and_after_it_unknown() -> None:
     before = moved(approval.end_expired_claim(claimed(), OVER))
     assert (before.state, before.owner, len(before.votes)) == (ChangeState.APPROVED, None, 1)
@@ -700,6 +713,19 @@ def test_nobody_else_settles_a_change_by_hand_and_never_while_the_host_is_at_wor
     refused = decision()
     assert told in declined(refused)
     assert [event.kind for event in refused.events] == ["SettlementRefused"]
+
+
+@pytest.mark.parametrize(("reversible", "lingering_steps"), [(True, 0), (False, 2)])
+def test_a_change_is_settled_manually_only_after_its_last_step_and_its_rollback_timer(
+    reversible: bool, lingering_steps: int
+) -> None:
+    one_step = plan(Risk.HIGH, reversible=reversible)
+    pending = high(plan=one_step.model_copy(update={"steps": one_step.steps * 2}), confirm_within=45)
+    lost = moved(approval.end_expired_claim(sent(claimed(approved(pending, slack(ALICE), slack(BOB)))), OVER))
+    busy = longest_duration(lost.change) + 45 + DEFAULT_LAYOUT.linger * lingering_steps
+    last = DEADLINE + timedelta(seconds=busy)
+    assert format_timestamp(last) in declined(by_hand(at=ground(now=last), record=lost))
+    assert moved(by_hand(at=ground(now=last + timedelta(seconds=1)), record=lost)).state is ChangeState.DONE
 
 
 def test_the_requester_does_not_settle_their_own_change() -> None:
