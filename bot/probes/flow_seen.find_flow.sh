@@ -26,12 +26,12 @@ set -- $(cd /proc/sys/net/netfilter && at cat nf_conntrack_count nf_conntrack_ud
 while read -r name memory _; do [ "$name" != MemAvailable: ] || break; done </proc/meminfo
 echo "table ${1:-0} ${3:-0} ${2:-0} ${4:-0} ${memory:-0}"
 if [ $# = 0 ]; then echo 'untracked this kernel tracks no connections'
-elif [ "$1" -gt "$MAX_TRACKED" ]; then echo "untracked there are $1 tracked flows, too many to look through"
+elif [ "$1" -gt "$MAX_TRACKED" ]; then echo "untracked there are $1 conntrack entries, too many to search"
 elif [ -r "$net/nf_conntrack" ]; then grep -F " dst=$flow_to " "$net/nf_conntrack" | pick
-elif [ "$(id -u)" != 0 ]; then echo 'untracked only root may read the tracked flows'
+elif [ "$(id -u)" != 0 ]; then echo 'untracked only root may read the conntrack table'
 elif [ -d /sys/module/nf_conntrack_netlink ] && command -v conntrack >/dev/null; then
   at conntrack -L -p "$flow_protocol" -d "$flow_to" --dport "$flow_port" | pick
-else echo 'untracked the host shows no list of tracked flows (/proc/net/nf_conntrack)'
+else echo 'untracked the host does not list its conntrack entries (/proc/net/nf_conntrack)'
 fi
 [ ! -r "$net/ip_vs_conn" ] || head -n "$MAX_BALANCED" "$net/ip_vs_conn" |
   awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" "$HEX_ADDRESS"'

@@ -100,8 +100,9 @@ class Tap:
         spaces = NetnsFacts(namespaces={ident: namespace(ident, self.pid, "host", host=True)}, pinned=[])
         text = self.sh(f"NETNS_SELF={ident}; {qdisc.SCRIPT}")
         queues = qdisc.parse([Reading(text, uptime=1.0), Reading(text, uptime=2.0)], {"netns": spaces})
-        if default_kind is None:  # only the initial namespace has the file
-            default_kind = Path("/proc/sys/net/core/default_qdisc").read_text().strip()
+        if default_kind is None:  # only the initial namespace has the sysctl, but a new interface shows its value
+            new = "ip tuntap add new0 mode tap; ip link set new0 up; tc qdisc show dev new0; ip link delete new0"
+            default_kind = self.sh(new).split()[1]
         link = blank(Link, name="tap0", index=int(self.sh("cat /sys/class/net/tap0/ifindex")), tx_queue_len=300)
         seen = snapshot(
             netns=spaces,

@@ -286,7 +286,8 @@ dmesg:
     hotsos-openstack.dmesg.netlines: [[promiscuous, tap0e778df8-ca, 8]]
     insights-dmesg.MSGINFO: []
     insights-dmesg.TS_MSGINFO: []
-    lab.dmesg_unpriv: {refused: expected dmesg or journal and its first line}
+    # The second reason applies where the tests run in a network namespace, as a container does.
+    lab.dmesg_unpriv: {refused: expected dmesg or journal and its first line|belongs to the machine}
     router7-31.neigh_overflow: [[neighbour-overflow, arp_cache, 2]]
 
 # the same; lines of other programs are ignored

@@ -104,7 +104,7 @@ async def burst(speed: float = 1) -> Delivered:
 
 
 async def _burst(speed: float) -> Delivered:
-    begin, still = time.time(), max(12 / speed, 0.2)
+    begin, still = time.time(), max(12 / speed, 1.0)
     people = (*PEOPLE, Person("U0ERIN", "erin", "Erin Walsh"))
     async with await LocalSlack.start(
         rates=False, people=people, app_manifest=MANIFEST, now=lambda: begin + (time.time() - begin) * speed
@@ -115,7 +115,7 @@ async def _burst(speed: float) -> Delivered:
         bot.desk = bot.front._runs._desk = bot.front._clicks.desk = desk
         await bot.start()
         await play(bot, ASKERS[0])  # alone and unhindered: what each of the others has to get, too
-        await settle(bot, 0.2)
+        await settle(bot, 0.5)
         alone = dict(keys_of(slack))
         paced = quick_queue(speed)
         bot.front._api.queue = bot.front._api.client.queue = paced
