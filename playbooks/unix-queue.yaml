@@ -91,8 +91,8 @@ findings:
           key: net.core.somaxconn
           value: "{string(target)}"
         say: >-
-          {q.server.backlog != null ? "The queue will hold " + string(min(target, q.server.backlog)) + " connections."
-          : "This helps if " + name + " asks for a backlog above " + string(room) + "."}{q.server.restart == ""
+          {q.server.backlog == null ? "This helps if " + name + " asks for a backlog above " + string(room) + "."
+          : name + " asks for a longer queue (" + q.server.source + ")."}{q.server.restart == ""
           ? " It keeps the old limit until you restart it: netdiag found no service for it." : ""}
         then:
           action: service.restart

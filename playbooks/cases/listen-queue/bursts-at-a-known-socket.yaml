@@ -18,6 +18,6 @@ expect:
       offers:
         - action: sysctl.set
           with: {netns: "1", key: net.core.somaxconn, value: "4096"}
-          say: The queue will hold 511 connections.
+          say: asks for a longer queue
           then: {action: service.restart, together: true, with: {unit: nginx.service}}
     - {id: accept-queue-bursts, explained_by: accept-queue-overflow}

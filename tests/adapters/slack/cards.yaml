@@ -227,7 +227,7 @@ cards:
           systemctl restart nginx
       High risk: open connections are closed.
       *If a step fails: *the steps before it are rolled back.
-      *Rollback: *lower somaxconn 4096 → 128. Running servers keep their longer queue. It is automatic if netdiag cannot log in for 20 seconds.
+      *Rollback: *lower somaxconn 4096 → 128. It is automatic if netdiag cannot log in for 20 seconds. Running servers keep their longer queue.
       [Commands and checks] [⋮ Approve with a reason…]
       [Approve (Approve this? node-3: raise somaxconn 128 → 4096, then restart nginx. High risk: open connections are closed. It can be undone in part.)] [Deny…]
   what was done may stay:

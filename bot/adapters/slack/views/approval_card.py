@@ -166,7 +166,7 @@ def _describe_rollback(change: Change) -> str:
         return "none"
     left = [step.plan.undo.does for step in list_steps(change) if step.plan.undo] if list_lasting(change) else []
     automatic = f"It is automatic if netdiag cannot log in for {change.confirm_within} seconds."
-    return " ".join(filter(None, (end_sentence(undo), *left, automatic)))
+    return " ".join(filter(None, (end_sentence(undo), automatic, *left)))
 
 
 def _describe_next(change: Change) -> str:

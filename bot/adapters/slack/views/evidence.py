@@ -160,7 +160,7 @@ def _finding_rows(finding: Finding) -> Iterator[str]:
     yield from (f"    {name}: {sanitize_text(format_evidence(part), 200)}" for name, part in finding.scope.items())
     yield from (f"    {row}" for row in evidence_rows(finding.evidence))
     for number, step in enumerate(finding.by_hand, 1):
-        yield f"    by hand {number}. {sanitize_text(order.describe_step(step), 1_000)}"
+        yield f"    manual step {number}. {sanitize_text(order.describe_step(step), 1_000)}"
         if step.run:
             yield f"      $ {sanitize_text(step.run, 2_000)}"
 
