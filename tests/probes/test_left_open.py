@@ -23,6 +23,7 @@ def serve(leaked, late):
         return server.accept()[0]
     for _ in range(leaked):
         kept.append(left())
+    time.sleep(0.5)  # leaked sockets are told from late ones by their age, which ss reads at different moments
     for _ in range(120):  # these wait to be accepted, and belong to nobody yet
         socket.create_connection(server.getsockname()).close()
         if late:

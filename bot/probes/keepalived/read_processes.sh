@@ -18,9 +18,9 @@ for pid in $pids; do
     *,cpu,* | *,freezer,*) group=/sys/fs/cgroup/$controllers$path ;;
     *) continue ;;
     esac
+    ! grep -sqx 0 "$group/cpu.rt_runtime_us" || no_realtime="$no_realtime $pid"
     case " $* " in *" $group/cpu.stat "*) continue ;; esac # parent and child share a cgroup; read it once
     set -- "$@" "$group/cpu.stat" "$group/cgroup.events" "$group/freezer.state"
-    ! grep -sqx 0 "$group/cpu.rt_runtime_us" || no_realtime="$no_realtime $pid"
   done <"/proc/$pid/cgroup"
 done
 echo "-- process"

@@ -273,6 +273,7 @@ async def test_what_a_program_left_behind_cannot_write_into_the_next_answer(serv
     assert (second.stdout, second.status) == (b"second\n", 0)
     babbling = "(while :; do echo LATE || exit; done) & echo third"
     await shell.run(host, babbling, deadline=20, max_bytes=SMALL)
+    await asyncio.sleep(1)  # the loop is only noticed if it writes between two programs
     fourth = out(await shell.run(host, "echo fourth", deadline=20, max_bytes=SMALL))
     assert fourth.status is None or fourth.stdout == b"fourth\n"
 
