@@ -51,7 +51,7 @@ findings:
       somaxconn is {somaxconn}. {overloaded
       ? "It never drained during the visit, so the server is slower than its clients and a longer queue cannot help."
       : "It drains between bursts, so a longer queue can absorb them."}
-    harm: '{name} {q.peak > room ? "is turning away" : "is close to turning away"} unix socket clients'
+    harm: '{name} {q.peak > room ? "is turning away" : "may be turning away"} unix socket clients'
     relief: "{name} is keeping up with its unix socket"
     short: >-
       The accept queue of {q.local} {overloaded ? "stays at" : "reached"} {min(q.peak, room)}/{room}, capped by {limit}.
