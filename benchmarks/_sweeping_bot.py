@@ -15,6 +15,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from benchmarks._replayed import Meter, OwnAddresses, write_inventory
+from bot.adapters.ssh.replay import HOST_KEY
 from bot.app import open_app
 from bot.app.serve import run_bot
 from bot.core.hosts.host import Host, HostFailure, Transport
@@ -23,6 +24,7 @@ from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
 from netdiag_demo.fleet.inventory_files import write_policy, write_yaml
 from netdiag_demo.fleet.replay import RECORDINGS
 
+PREFLIGHT_END = "netdiag-preflight-end"
 ANSWER_TIME = 3.0
 """Seconds that a host takes to answer."""
 
@@ -37,6 +39,9 @@ class RecordedHosts:
         self, host: Host, program: str, *, deadline: float, max_bytes: int, fresh: bool = False, silence: float = 0
     ) -> ProgramOutput | HostFailure:
         del fresh, silence  # a recording has no connection
+        if PREFLIGHT_END in program:  # a recording has only visits; these hosts have every tool that a change needs
+            answer = f"logout spared\n{PREFLIGHT_END}\n".encode()
+            return ProgramOutput(stdout=answer, status=0, root=True, root_reason="", host_key=HOST_KEY)
         await asyncio.sleep(ANSWER_TIME)
         recorded = host.model_copy(update={"transport": Transport.REPLAY})
         return await self.real.run(recorded, program, deadline=deadline, max_bytes=max_bytes)
