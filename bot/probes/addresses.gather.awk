@@ -1,14 +1,17 @@
 # Prints the IPv6 addresses that failed duplicate address detection.
+#
+# An address only fails when an ICMPv6 message reveals its other owner, so a namespace that has received none is
+# skipped, once one address has shown that the host has IPv6.
 
-function addresses(   i, k, path, word, six) {
+function addresses(   i, path, line, word, six) {
   spaces()
-  for (i = 1; i <= SPACES; i++) {
+  for (i = 1; i <= SPACES; i++) if (!six || counter6(net(i, "snmp6"), "Icmp6InMsgs")) {
     path = net(i, "if_inet6")
-    if (ROWS[path] && !six++) say(path ":")
-    for (k = 1; k <= ROWS[path]; k++) {
-      split(ROW[path, k], word)
-      if (word[5] ~ /^[0-9a-f]?[89a-f]$/) say(path ":" ROW[path, k])
+    while ((getline line <path) > 0) {
+      if (!six++) say(path ":")
+      if (split(line, word) && word[5] ~ /^[0-9a-f]?[89a-f]$/) say(path ":" line)
     }
+    close(path)
   }
   say(""); ask("way out")
 }

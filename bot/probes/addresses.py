@@ -65,7 +65,7 @@ class AddressesFacts(Facts):
     """IPv6 addresses in any namespace that failed duplicate address detection (flag 0x08 in if_inet6)."""
 
 
-GATHER = Gather(("net/if_inet6",), awk=read_script(__name__, "addresses.gather.awk"))
+GATHER = Gather((), awk=read_script(__name__, "addresses.gather.awk"))
 
 SCRIPT = require_tools("grep", "ip") + read_script(__name__, "addresses.read_gateway.sh")
 

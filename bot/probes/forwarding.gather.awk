@@ -10,10 +10,10 @@ function forwarding(   i, k, path, word, strays, before, closed, guest, guests) 
     if (word[1] == "gateway") { guest[word[2]] = 1; guests++ }
   }
   for (i = 1; i <= SPACES; i++) {
-    path = net(i, "snmp"); strays = counter(path, "Ip", "InAddrErrors") + counter6(net(i, "snmp6"), "Ip6InAddrErrors")
+    path = net(i, "snmp"); strays = before[ID[i]] + 0
+    if (!is_idle(i)) strays = counter(path, "Ip", "InAddrErrors") + counter6(net(i, "snmp6"), "Ip6InAddrErrors")
     if (SAMPLE == 1) { if (strays > 0) carry("strays " ID[i] " " strays); continue }
-    closed = counter(path, "Ip", "Forwarding") == 2
-    closed = closed && (strays > 0 || i == OWN) && guests > (ID[i] in guest)
+    closed = (strays > 0 || i == OWN) && guests > (ID[i] in guest) && counter(path, "Ip", "Forwarding") == 2
     if (closed || strays > before[ID[i]] + 0) ask(ID[i] " " PID[i])
   }
 }

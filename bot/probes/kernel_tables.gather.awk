@@ -3,7 +3,7 @@
 # netdev_max_backlog exists only in the initial network namespace. Conntrack has a row for each CPU in each namespace:
 # only the columns for drops and errors are kept, and only rows in which one is not 0.
 
-function kernel_tables(   i, k, machine, n, path, part) {
+function kernel_tables(   i, k, machine, n, path, part, column) {
   spaces()
   machine = ROWS["/proc/sys/net/core/netdev_max_backlog"] > 0
   say("machine " (machine ? "yes" : ""))
@@ -15,22 +15,20 @@ function kernel_tables(   i, k, machine, n, path, part) {
     for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
   }
   for (i = 1; i <= SPACES; i++)
-    if (is_idle(i)) say("idle " ID[i]); else kernel_tables_conntrack(net(i, "stat/nf_conntrack"))
+    if (is_idle(i)) say("idle " ID[i]); else kernel_tables_conntrack(net(i, "stat/nf_conntrack"), column)
 }
-function kernel_tables_conntrack(path,   k, i, n, line, word, column, columns, names, row, lost, first) {
+function kernel_tables_conntrack(path, column,   k, line, word, rows, lost) {
   while ((getline line <path) > 0) {
-    n = split(line, word)
-    if (word[1] == "entries") {
-      columns = 1; first = 1; names = path ":entries"
-      for (i = 2; i <= n; i++) if (word[i] ~ /^(invalid|insert_failed|drop|early_drop|clashres|clash_resolve)$/) {
-        column[++columns] = i; names = names " " word[i]
-      }
-      say(names); continue
-    }
-    row = path ":" word[1]; lost = ""
-    for (k = 2; k <= columns; k++) { row = row " " word[column[k]]; lost = lost word[column[k]] }
-    if (first || lost ~ /[1-9a-f]/) say(row)
-    first = 0
+    if (!rows++) { if (!(0 in column)) kernel_tables_columns(line, column); say(path ":" column[0]); continue }
+    split(line, word); lost = ""
+    for (k = 1; k in column; k++) lost = lost " " word[column[k]]
+    if (rows == 2 || lost ~ /[1-9a-f]/) say(path ":" word[1] lost)
   }
   close(path)
+}
+function kernel_tables_columns(header, column,   k, n, word, kept) { # puts the names into column[0]
+  n = split(header, word); column[0] = word[1]
+  for (k = 2; k <= n; k++) if (word[k] ~ /^(invalid|insert_failed|drop|early_drop|clashres|clash_resolve)$/) {
+    column[++kept] = k; column[0] = column[0] " " word[k]
+  }
 }

@@ -15,19 +15,20 @@ files= groups=
 set -- $NETNS
 while [ $# -ge 3 ]; do
   files="$files /proc/$2/stat /proc/$2/cgroup"
-  if [ "$1" = "$NETNS_SELF" ] || [ ! "/proc/$2/ns/mnt" -ef /proc/self/ns/mnt ]; then groups="$groups /proc/$2/cgroup"; fi
+  if [ "$1" = "$NETNS_SELF" ]; then files="$files /proc/$2/mountinfo"
+  elif [ ! "/proc/$2/ns/mnt" -ef /proc/self/ns/mnt ]; then groups="$groups /proc/$2/cgroup"; fi
   shift 3
 done
 # Mounts are slow to list, and are only needed for a container whose cgroup does not identify it.
 # shellcheck disable=SC2013,SC2086 # split into words on purpose
-for group in $(grep -sLE 'pod[0-9a-f]{8}[-_]|(/|docker-|libpod-)[0-9a-f]{64}' $groups /dev/null); do
+[ -z "$groups" ] || for group in $(grep -sLE 'pod[0-9a-f]{8}[-_]|(/|docker-|libpod-)[0-9a-f]{64}' $groups /dev/null); do
   [ "$group" = /dev/null ] || files="$files ${group%cgroup}mountinfo"
 done
 for pid in $NETNS_UNREAD; do files="$files /proc/$pid/stat"; done
 etc='[/-](containers|sandboxes)/[0-9a-f]{64}/[^ ]* /etc/(host|resolv)|/pods/[0-9a-f-]{36}/etc-hosts /etc/hosts'
 veil='^[0-9]+ [^ ]+ [^ ]+ [^ ]+ /proc(/[0-9]+ | .*[ ,]hidepid=)'
 # shellcheck disable=SC2086 # split into words on purpose
-grep -sHE "$STAT_LINES|^[0-9]*:[^:]*:| - nsfs |$etc|$veil|^CapEff:" $files /proc/1/stat \
+grep -sHE "$STAT_LINES|^[0-9]*:[^:]*:/.| - nsfs |$etc|$veil|^CapEff:" $files /proc/1/stat \
   /proc/self/mountinfo /proc/self/status
 echo
 [ ! -d /var/log/containers ] || ls -1 /var/log/containers

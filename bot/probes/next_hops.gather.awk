@@ -3,15 +3,15 @@
 # The host's own neighbour table is always read. Reading one makes the kernel walk the entries of all namespaces, so the
 # others are only read if they ever sent an ICMP unreachable message.
 
-function next_hops(   i, k, word, watched, before, four, six) {
+function next_hops(   i, k, word, watched, before, pending, four, six) {
   spaces()
   for (k = 1; k <= LINES; k++) {
     split(CARRIED[k], word)
-    if (word[1] == "unresolved") { watched = 1; before[word[2], word[3]] = 1 }
+    if (word[1] == "unresolved") { watched = 1; before[word[2], word[3]] = pending[word[2]] = 1 }
     if (word[1] == "unreached") before[word[2]] = word[3]
   }
   if (SAMPLE == 1) carry("unresolved")
-  for (i = 1; i <= SPACES; i++) {
+  for (i = 1; i <= SPACES; i++) if (!is_idle(i) || !watched || ID[i] in pending) {
     four = i == OWN || counter(net(i, "snmp"), "Icmp", "OutDestUnreachs") > 0 ? next_hops_four(i, before, watched) : ""
     six = counter6(net(i, "snmp6"), "Icmp6OutDestUnreachs") + 0
     if (SAMPLE == 1) { if (six > 0) carry("unreached " ID[i] " " six); continue }

@@ -4,7 +4,7 @@ function ports(   i, n, at, range, word) {
   spaces()
   at = "/proc/sys/net/ipv4/"
   for (i = 1; i <= SPACES; i++) {
-    n = sockets_of(i, "TCP", "inuse") + sockets_of(i, "TCP", "tw") + sockets_of(i, "TCP6", "inuse")
+    n = tcp4_sockets(i) + tcp6_sockets(i) + sockets_of(i, "TCP", "tw")
     if (i != OWN) { if (n >= PORTS_MIN_SOCKETS_INSIDE) ask("enter " PID[i] " " n); continue }
     if (n < PORTS_MIN_SOCKETS) continue
     range = ports_range(PID[i], ROW[at "ip_local_port_range", 1], ROW[at "ip_local_reserved_ports", 1], \

@@ -13,7 +13,7 @@ function silent_peers(   i, path, open, again, known) {
     silent_peers_read++
     if (again < 3 || open + counter(path, "Tcp", "ActiveOpens") == 0) continue
     open -= silent_peers_look(i, "tcp", open > 2000)
-    if (sockets_of(i, "TCP6", "inuse")) silent_peers_look(i, "tcp6", open > 2000)
+    if (tcp6_sockets(i)) silent_peers_look(i, "tcp6", open > 2000)
     if (silent_peers_keys > known) carry("unacknowledged " ID[i])
     known = silent_peers_keys
   }

@@ -73,26 +73,22 @@ class SysctlFacts(Facts):
 MANY = 1000
 """A namespace with at least this many TCP sockets, including TIME_WAIT, is always read."""
 
-_ERROR_COUNTERS = {
-    ("netstat", "TcpExt"): (
-        "ListenOverflows", "ListenDrops", "TCPReqQFullDrop", "TCPReqQFullDoCookies", "SyncookiesSent",
-        "SyncookiesFailed", "TCPTimeWaitOverflow", "IPReversePathFilter",
-    ),
-    ("snmp", "Udp"): ("RcvbufErrors",),
-}  # fmt: skip
-"""Counters that stay at 0 in a healthy namespace."""
+_ERROR_COUNTERS = (
+    "ListenOverflows", "ListenDrops", "TCPReqQFullDrop", "TCPReqQFullDoCookies", "SyncookiesSent", "SyncookiesFailed",
+    "TCPTimeWaitOverflow", "IPReversePathFilter",
+)  # fmt: skip
+"""TcpExt counters that stay at 0 in a healthy namespace."""
 
 _PATHS = tuple(_ROOT + key.replace(".", "/") for key in KEYS)
 
 
 def _build_gather(paths: Sequence[str], many: int) -> Gather:
-    counters = (f"{file} {group} {name}" for (file, group), names in _ERROR_COUNTERS.items() for name in names)
     awk = read_script(
         __name__,
         "sysctl_net.gather.awk",
         SYSCTL_NET_PATHS=" ".join(paths),
         SYSCTL_NET_MANY_SOCKETS=many,
-        SYSCTL_NET_ERROR_COUNTERS=" ".join(counters),
+        SYSCTL_NET_ERROR_COUNTERS=" ".join(_ERROR_COUNTERS),
     )
     return Gather(tuple(paths), awk=awk)
 

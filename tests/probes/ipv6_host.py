@@ -161,8 +161,27 @@ def muted_routers() -> None:
     run("nft 'add table ip6 t; add chain ip6 t out { type filter hook output priority 0; policy drop; }'")
 
 
+def claim_a_used_address() -> None:
+    run("ip link add eth0 up type veth peer name owner; ip link set owner up")
+    run("ip address add fd00::7/64 dev owner nodad; ip address add fd00::7/64 dev eth0")
+    for _ in range(300):
+        if "dadfailed" in run("ip -6 address"):
+            return
+        time.sleep(0.1)
+    raise TimeoutError(run("ip -6 address"))
+
+
+def duplicates() -> None:
+    """Two of them, because the first namespace in the list is always read."""
+    in_new_namespace("first", claim_a_used_address)
+    in_new_namespace("healthy", lambda: None)
+    in_new_namespace("second", claim_a_used_address)
+
+
+SCENES = {"sockets": sockets, "bind": bind_first, "routers": routers, "muted": muted_routers, "duplicates": duplicates}
+
 if __name__ == "__main__":
     run("ip link set lo up")
-    {"sockets": sockets, "bind": bind_first, "routers": routers, "muted": muted_routers}[sys.argv[1]]()
+    SCENES[sys.argv[1]]()
     done = subprocess.run(["sh"], input=Path(sys.argv[2]).read_bytes(), capture_output=True, check=False)
     sys.stdout.buffer.write(done.stdout)

@@ -20,8 +20,20 @@ kept = []
 def send(family, address):
     with socket.socket(family, socket.SOCK_DGRAM) as one, contextlib.suppress(OSError):
         one.sendto(b".", (address, 9))
+def configure_ipv6():
+    subprocess.run("ip link add eth0 up type veth peer name peer; ip link set peer up", shell=True, check=True)
+    kept.extend([*socket.socketpair(), socket.socket(socket.AF_INET, socket.SOCK_DGRAM)])
+    kept[-1].bind(("127.0.0.1", 0))
+def join_group():
+    configure_ipv6()
+    subprocess.run("ip address add fe80::1/64 dev eth0 nodad", shell=True, check=True)
+    kept.append(socket.socket(socket.AF_INET6, socket.SOCK_DGRAM))
+    kept[-1].bind(("::", 9))
+SETUPS = {"autoconfiguration": configure_ipv6, "IPv6 multicast": join_group}
 STEPS = {
     "idle": lambda: None,
+    "autoconfiguration": lambda: None,
+    "IPv6 multicast": lambda: kept[-1].sendto(b".", ("ff02::1", 9, 0, socket.if_nametoindex("eth0"))),
     "IPv4": lambda: send(socket.AF_INET, "127.0.0.1"),
     "IPv6": lambda: send(socket.AF_INET6, "::1"),
     "no IPv4 route": lambda: send(socket.AF_INET, "198.51.100.1"),
@@ -36,6 +48,8 @@ for name, step in STEPS.items():
         subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
         server = socket.create_server(("127.0.0.1", 0))
         kept += [socket.create_connection(server.getsockname()), server.accept()]
+        SETUPS.get(name, lambda: None)()
+        step()
         os.write(tell, str(os.stat("/proc/self/ns/net").st_ino).encode())
         for _ in range(900):
             step()
@@ -56,12 +70,13 @@ def test_only_a_namespace_without_packets_or_new_sockets_is_skipped(shell: Seque
     spaces, stdout = json.loads(done.stdout)
 
     last = split_sections(stdout.encode(), probes, nonce=NONCE).readings["tcp_ext"][3]
-    assert split_idle(last.text)[1] == [spaces["idle"]]
+    assert set(split_idle(last.text)[1]) == {spaces["idle"], spaces["autoconfiguration"]}
     outcomes = parse_output(stdout.encode(), probes, nonce=NONCE, root=True)
     counters, sockets = (outcomes[name][-1].namespaces for name in ("tcp_ext", "sockstat"))
     idle = counters[spaces["idle"]]
     assert (idle.value["PassiveOpens"], idle.delta["PassiveOpens"]) == (1, 0)
     assert (sockets[spaces["idle"]].tcp_inuse, sockets[spaces["idle"]].adrift) == (3, 0)
+    assert (sockets[spaces["autoconfiguration"]].listed, sockets[spaces["autoconfiguration"]].adrift) == (6, 0)
     assert counters[spaces["no IPv6 route"]].delta["Ip6OutNoRoutes"] > 0
     assert sockets[spaces["sockets"]].used_grown > 0
     assert sockets[spaces["sockets"]].adrift > 0

@@ -57,6 +57,11 @@ def test_socket_faults_are_found(tmp_path: Path) -> None:
     assert scopes("ephemeral-ports-exhausted", "remote") == {("[::1]:81",), ("127.0.0.1:82",)}
 
 
+def test_a_duplicate_address_is_found_in_every_container(tmp_path: Path) -> None:
+    _, findings = diagnose("duplicates", tmp_path, "addresses")
+    assert [(one.id, one.scope["address"]) for one in findings] == [("ipv6-duplicate-address", "fd00::7")] * 2
+
+
 def test_ports_bound_to_an_ipv6_source_are_found_and_ss_accepts_the_advice(tmp_path: Path) -> None:
     _, (finding,) = diagnose("bind", tmp_path, "ports")
     assert (finding.id, finding.scope["local"], finding.evidence["ports_taken"]) == (

@@ -14,7 +14,7 @@ files_of() { # patterns; expands net/NAME and pid/NAME, and puts the paths into 
     # shellcheck disable=SC2086 # split into words on purpose
     set -- $NETNS
     # shellcheck disable=SC2086 # split into words on purpose
-    while [ $# -ge 3 ]; do printf " /proc/$2/%s" $each; shift 3; done
+    while [ $# -ge 3 ] && [ -n "$each" ]; do printf " /proc/$2/%s" $each; shift 3; done
     set +f
     for file in $ofall; do printf " %s/$file" /proc/[0-9]*; done
   )"

@@ -13,9 +13,11 @@ It can read:
   exact. `sockets_of(i, group, name)` is a value of sockstat or sockstat6. These files are read when first needed,
   once per sample (`file_text`). If `Gather.files` lists snmp6 anyway, its pairs are in `SIX[path]`, not in `ROW`.
 - `is_idle(i)`: true if the namespace has sent and received no packet since the first sample, and has as many sockets.
-  Its counters then need not be read again. It must be called in the first sample too, where it is false.
+  Its counters then need not be read again. It must be called in the first sample too, where it is false. IPv6 packets
+  other than TCP count only if the namespace had used IPv6 for more than autoconfiguration before the first sample.
+- `all_sockets(i)`, `tcp4_sockets(i)`, `tcp6_sockets(i)`: the values of `sockets_of` that most probes need, cached.
 - `has_only_tcp(i)`: true if all sockets of a container's namespace are in its TCP tables, so that its other tables need
-  not be read.
+  not be read. `short_unix_table(i)` is the text of its file `unix`, or "" if it has more than 100 sockets.
 - `processes()`: the number of processes that were read with `pid/stat`. `PROC[n]` is the id of one, `NAME[pid]` its
   command, `AFTER[pid]` the fields of its stat line after the command.
 - a long file of which only little is needed: read it with `getline` from its path, then `close` it. Other probes do not

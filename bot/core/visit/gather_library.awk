@@ -35,35 +35,48 @@ function counter_table(path, group,   text, at) { # netstat and snmp have pairs 
 }
 function counter(path, group, name,   n, word, key) {
   if (path != CUT_PATH || group != CUT_GROUP) {
-    if (!((key = path group) in ROW_LAYOUT)) {
+    if (!((key = path group) in COUNTERS)) {
       if (!counter_table(path, group)) return ""
       if (NAMES != TITLE[group]) { # usually the same as in the previous namespace, so the columns are reused
         TITLE[group] = NAMES; LAYOUT[group] = ++LAYOUTS ""
-        for (n = split(NAMES, word); n; n--) COLUMN[LAYOUTS, word[n]] = n
+        for (n = split(NAMES, word); n; n--) COLUMN[LAYOUTS group ":" word[n]] = n
       }
-      ROW_LAYOUT[key] = LAYOUT[group]; ROW_NUMBERS[key] = NUMBERS
+      COUNTERS[key] = LAYOUT[group] NUMBERS # the first word, such as "2Tcp:", now identifies the columns
     }
-    CUT_PATH = path; CUT_GROUP = group; TITLES = ROW_LAYOUT[key]; split(ROW_NUMBERS[key], VALUE)
+    CUT_PATH = path; CUT_GROUP = group; split(COUNTERS[key], VALUE)
   }
-  return (n = COLUMN[TITLES, name]) ? low_digits(VALUE[n]) : ""
+  return (n = COLUMN[VALUE[1] name]) ? low_digits(VALUE[n]) : ""
 }
-function counter6(path, name,   word) { return split(file_row(path, name " "), word) ? low_digits(word[2]) + 0 : "" }
+function counter6(path, name,   text, at, word) { # no name in snmp6 is the end of another
+  text = file_text(path); at = index(text, name " ")
+  return at && split(substr(text, at, 55), word) ? low_digits(word[2]) + 0 : ""
+}
 function sockets_of(i, group, name,   text, at) {
+  if (group ~ /6/ && has_only_tcp4(i)) return 0
   text = file_row(net(i, group ~ /6/ ? "sockstat6" : "sockstat"), group ":"); at = index(text, " " name " ")
   return at ? substr(text, at + length(name) + 2) + 0 : 0
 }
-function has_only_tcp(i) {
-  return i != OWN && sockets_of(i, "sockets", "used") == sockets_of(i, "TCP", "inuse") + sockets_of(i, "TCP6", "inuse")
+function all_sockets(i) { if (!(i in USED)) USED[i] = sockets_of(i, "sockets", "used"); return USED[i] }
+function tcp4_sockets(i) { if (!(i in TCP4)) TCP4[i] = sockets_of(i, "TCP", "inuse"); return TCP4[i] }
+function tcp6_sockets(i) { if (!(i in TCP6)) TCP6[i] = sockets_of(i, "TCP6", "inuse"); return TCP6[i] }
+function has_only_tcp4(i) { return i != OWN && all_sockets(i) == tcp4_sockets(i) }
+function has_only_tcp(i) { return i != OWN && all_sockets(i) == tcp4_sockets(i) + tcp6_sockets(i) }
+function short_unix_table(i) { return i != OWN && all_sockets(i) <= 100 ? file_text(net(i, "unix")) : "" }
+function ipv6_packets(path,   n) { # 0 if there was only the multicast with which every interface configures itself
+  n = counter6(path, "Ip6InReceives") + counter6(path, "Ip6OutRequests") + counter6(path, "Ip6OutNoRoutes")
+  if (!n || counter6(path, "Ip6InDelivers")) return n
+  return n == counter6(path, "Ip6InMcastPkts") + counter6(path, "Ip6OutMcastPkts") ? 0 : n
 }
-function is_idle(i,   four, six, state) {
+function is_idle(i,   path, state, six) {
   if (i in IDLE) return IDLE[i]
-  if (i == (OWN ? OWN : 1) || !counter_table(four = net(i, "snmp"), "Ip")) return IDLE[i] = 0
-  six = net(i, "snmp6")
-  state = counter(four, "Ip", "InReceives") + counter(four, "Ip", "OutRequests") + counter(four, "Ip", "OutNoRoutes")
-  state += counter6(six, "Ip6InReceives") + counter6(six, "Ip6OutRequests") + counter6(six, "Ip6OutNoRoutes")
-  state = " " ID[i] ":" state ":" sockets_of(i, "sockets", "used") " "
-  if (SAMPLE == 1) ACTIVITY = ACTIVITY state
-  return IDLE[i] = index(ENVIRON["ACTIVITY"], state) > 0
+  if (i == (OWN ? OWN : 1) || file_text(path = net(i, "snmp")) == "") return IDLE[i] = 0
+  state = counter(path, "Ip", "InReceives") + counter(path, "Ip", "OutRequests") + counter(path, "Ip", "OutNoRoutes")
+  state += counter(path, "Tcp", "InSegs") + counter(path, "Tcp", "OutSegs") # these count IPv6 too
+  state = " " ID[i] ":" state ":" all_sockets(i)
+  if (index(ENVIRON["ACTIVITY"], state " ")) return IDLE[i] = 1 # it was not using IPv6, so snmp6 is not read again
+  if ((six = ipv6_packets(net(i, "snmp6")))) state = state ":" six
+  if (SAMPLE == 1) ACTIVITY = ACTIVITY state " "
+  return IDLE[i] = index(ENVIRON["ACTIVITY"], state " ") > 0
 }
 function processes(   path, part, line, k) {
   if (PROCS) return PROCS

@@ -49,7 +49,8 @@ function failing_flows(   i, k, now, before, word, was, grew, silent, queued, wh
     else if (pass == 1) say("skipped " ID[i] " namespaces")
   }
 }
-function failing_flows_counters(i,   snmp, ext, six, timeouts, handshakes, errors, aborts, opens, segments, sent, received, on, waits, data) {
+function failing_flows_counters(i,   snmp, ext, six, timeouts, handshakes, errors, aborts, opens, segments, sent,
+    received, on, waits, data, connects, closed) {
   ext = net(i, "netstat"); timeouts = counter(ext, "TcpExt", "TCPTimeouts")
   handshakes = counter(ext, "TcpExt", "TCPSynRetrans")
   # resets that a program caused by closing its own socket are routine
@@ -59,12 +60,13 @@ function failing_flows_counters(i,   snmp, ext, six, timeouts, handshakes, error
   snmp = net(i, "snmp"); six = net(i, "snmp6")
   errors += counter(snmp, "Tcp", "AttemptFails") + counter(snmp, "Tcp", "EstabResets") + counter(snmp, "Tcp", "OutRsts")
   opens = counter(snmp, "Tcp", "PassiveOpens"); segments = counter(snmp, "Tcp", "InSegs") + counter(snmp, "Tcp", "OutSegs")
+  connects = counter(snmp, "Tcp", "ActiveOpens")
+  closed = counter(snmp, "Udp", "NoPorts") + counter6(six, "Udp6NoPorts")
   sent = counter(snmp, "Udp", "OutDatagrams") + counter6(six, "Udp6OutDatagrams")
   received = counter(snmp, "Udp", "InDatagrams") + counter6(six, "Udp6InDatagrams")
   on = i == OWN ? counter(snmp, "Ip", "ForwDatagrams") + counter6(six, "Ip6OutForwDatagrams") : 0
-  return sprintf("%.0f,%.0f,%.0f,%.0f,%.0f,%.0f,%.0f,%.0f,%.0f,%.0f,%.0f,%.0f,%.0f", \
-    timeouts, handshakes, errors, opens, segments, sent, received, on, aborts, \
-    counter(snmp, "Udp", "NoPorts") + counter6(six, "Udp6NoPorts"), waits, data, counter(snmp, "Tcp", "ActiveOpens"))
+  return timeouts "," handshakes "," errors "," opens "," segments "," sent "," received "," on "," aborts "," \
+    closed "," waits "," data "," connects
 }
 function failing_flows_find(i, table, pattern,   k, path, line, rows, found) { # for TCP, only among the listeners
   for (k = 0; k < 2 && !found; k++) {

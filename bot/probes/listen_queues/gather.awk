@@ -17,7 +17,7 @@ function listen_queues(   i, k, id, word, before, again, four, six, made, open, 
       continue
     }
     if (!never) carry("drops " id " " drops)
-    four = sockets_of(i, "TCP", "inuse"); six = sockets_of(i, "TCP6", "inuse")
+    four = tcp4_sockets(i); six = tcp6_sockets(i)
     if (!(four + six)) continue
     used = "\nused " id " " four + six
     if (i == OWN || LISTEN_QUEUES_MAX_IGNORED < 0) { ask((never ? "peep " : "enter ") id " " PID[i] used); continue }

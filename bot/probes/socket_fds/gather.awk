@@ -28,7 +28,7 @@ function socket_fds(   i, k, n, pid, size, told, path, now, later, left, word, i
     if ((n += count[k]) <= SOCKET_FDS_SHOWN) now = now leaders[k]; else { later = later leaders[k]; left += count[k] }
   ask("now" now); ask("later" later); ask("unwalked " left + 0)
   for (i = 1; i <= SPACES; i++) {
-    k = sockets_of(i, "TCP", "inuse") + sockets_of(i, "TCP6", "inuse"); inuse += k
+    k = tcp4_sockets(i) + tcp6_sockets(i); inuse += k
     if (k) ask("tcp " ID[i] " " PID[i] " " k)
     path = net(i, "snmp"); k = counter(path, "Tcp", "ActiveOpens") + counter(path, "Tcp", "PassiveOpens")
     if (file_text(path) != "") ask("ended " ID[i] " " (k - counter(path, "Tcp", "CurrEstab")) " " \

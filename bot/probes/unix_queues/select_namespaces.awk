@@ -12,6 +12,7 @@ function unix_queues(   i, k, word, found) {
 }
 # The sockets of systemd, D-Bus and container runtimes are on every host, and serve no application traffic.
 function unix_queues_has_server(i,   path, line, word, found) {
+  if (short_unix_table(i) != "" && !index(short_unix_table(i), " 00010000 ")) return 0
   path = net(i, "unix")
   while (!found && (getline line <path) > 0) if (index(line, " 00010000 ")) { # splitting every row is slow
     split(line, word)
