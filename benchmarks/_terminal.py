@@ -13,12 +13,14 @@ from benchmarks._crowd import bring_up_loopback
 from benchmarks._sshd import PORT, SshdFleet, hide_startup_files, host_address
 
 
-def time_run(place: Path, window: float) -> dict[str, float]:
+def time_run(place: Path, window: float, *, bare: bool) -> dict[str, float]:
     """Seconds from starting the command until it prints the report and until it exits, and its CPU time."""
     # An installed package has its bytecode, whatever the environment of this checkout says.
     environment = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
     environment.setdefault("PYTHONPYCACHEPREFIX", str(place / "bytecode"))
     command = [sys.executable, "-m", "bot", "run", "web-1", f"--window={window}", "--state=state", "-i", "hosts.yaml"]
+    if bare:
+        command = [sys.executable, "-m", "benchmarks._bare_run", host_address(0), str(PORT), str(window)]
     before, begun = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
     with subprocess.Popen(command, cwd=place, env=environment, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None

@@ -7,8 +7,10 @@ from benchmarks._figures import Result, Table, format_spread
 from benchmarks._namespace import missing_requirement, run_in_namespaces
 
 TITLE = "`netdiag run HOST` at the terminal, relative to its sampling window"
-ROUNDS = 5
+ROUNDS = 9
 WINDOW = 3.0
+PROGRAMS = {"`netdiag run`": False, "Libraries and login only": True}
+"""By label, whether the program is the baseline (`_bare_run`)."""
 
 
 def missing() -> str | None:
@@ -17,20 +19,22 @@ def missing() -> str | None:
 
 
 def measure(effort: Effort, say: ProgressPrinter) -> Result:
-    """The first run is not counted: it creates the store and compiles the bytecode."""
-    runs = []
+    """The first round is not counted: it creates the store and compiles the bytecode."""
+    runs: dict[str, list[dict[str, float]]] = {label: [] for label in PROGRAMS}
     with (
         tempfile.TemporaryDirectory(prefix="netdiag-terminal-") as place,
         run_in_namespaces("benchmarks._terminal", place) as machine,
     ):
-        machine.ask(window=0.2)
+        for bare in PROGRAMS.values():
+            machine.ask(window=0.2, bare=bare)
         for _ in range(effort.rounds(ROUNDS)):
-            runs.append(machine.ask(window=WINDOW))
-            say(f"{runs[-1]['printed']:.2f} s")
-    rows = tuple(
-        (label, format_spread([run[key] for run in runs], 2), format_spread([run[key] / WINDOW for run in runs], 2))
-        for key, label in (("printed", "Report printed"), ("exited", "Process exited"))
-    )
-    head = ("Event", "Seconds", f"Relative to the {WINDOW:.0f} s window")
-    note = f"The command used {format_spread([run['cpu'] for run in runs], 2)} s of CPU."
-    return Result((Table("", head, rows, note),), {"runs": runs})
+            for label, bare in PROGRAMS.items():
+                runs[label].append(machine.ask(window=WINDOW, bare=bare))
+                say(f"{label}: {runs[label][-1]['printed']:.2f} s")
+    head = ("Program", "Until the report (s)", "Report / window", "Exit / window", "CPU (s)")
+    return Result((Table("", head, tuple(_format_row(label, found) for label, found in runs.items())),), runs)
+
+
+def _format_row(label: str, runs: list[dict[str, float]]) -> tuple[str, ...]:
+    columns = (("printed", 1.0), ("printed", WINDOW), ("exited", WINDOW), ("cpu", 1.0))
+    return (label, *(format_spread([run[key] / unit for run in runs], 2) for key, unit in columns))
