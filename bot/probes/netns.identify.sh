@@ -15,7 +15,7 @@ files= groups=
 set -- $NETNS
 while [ $# -ge 3 ]; do
   files="$files /proc/$2/stat /proc/$2/cgroup"
-  if [ "$1" = "$NETNS_SELF" ]; then files="$files /proc/$2/mountinfo"
+  if [ "$1" = "$NETNS_SELF" ]; then files="$files /proc/$2/mountinfo" # the host itself may be a container
   elif [ ! "/proc/$2/ns/mnt" -ef /proc/self/ns/mnt ]; then groups="$groups /proc/$2/cgroup"; fi
   shift 3
 done

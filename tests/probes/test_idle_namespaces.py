@@ -1,6 +1,7 @@
 """The last sample skips a namespace only if nothing happened in it, and its facts stay the same as if it was read."""
 
 import json
+import os
 import subprocess
 import sys
 from collections.abc import Sequence
@@ -8,11 +9,13 @@ from pathlib import Path
 
 import pytest
 
+from bot.core.visit.file_reads import AWK
 from bot.core.visit.output import parse_output, split_sections
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
 from bot.probes._text import split_idle
 from tests.probes.test_live import AWAY, NONCE, SHELLS, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_silent_peers import AWKS
 
 HOST = """
 import contextlib, ctypes, json, os, socket, subprocess, sys, time
@@ -82,3 +85,28 @@ def test_only_a_namespace_without_packets_or_new_sockets_is_skipped(shell: Seque
     assert sockets[spaces["sockets"]].adrift > 0
     tracked = outcomes["kernel_tables"][-1].conntrack
     assert (spaces["idle"] in tracked) == Path("/proc/net/stat/nf_conntrack").exists()
+
+
+AUTOCONFIGURED = {"Ip6OutRequests": 7, "Ip6OutMcastPkts": 7}
+IN_USE = {"Ip6OutRequests": 9, "Ip6OutMcastPkts": 7}
+WINDOWS = {
+    "more autoconfiguration": (AUTOCONFIGURED, {"Ip6OutRequests": 8, "Ip6OutMcastPkts": 8}, True),
+    "the first TCP over IPv6": (AUTOCONFIGURED, IN_USE | {"OutSegs": 2}, False),
+    "no more IPv6": (IN_USE, IN_USE, True),
+    "more IPv6": (IN_USE, IN_USE | {"Ip6OutRequests": 10}, False),
+}
+
+
+@pytest.mark.parametrize("awk", AWKS.values(), ids=AWKS.keys())
+@pytest.mark.parametrize(("first", "last", "idle"), WINDOWS.values(), ids=WINDOWS.keys())
+def test_ipv6_counts_as_activity_once_it_is_in_use(awk, first, last, idle, tmp_path):
+    def sample(number, counters, activity, expression):
+        (tmp_path / "snmp").write_text(f"Ip: InReceives\nIp: 0\nTcp: OutSegs\nTcp: {counters.get('OutSegs', 0)}\n")
+        (tmp_path / "snmp6").write_text("".join(f"{name:32}\t{value}\n" for name, value in counters.items()))
+        program = AWK.replace('"/proc/" PID[i] "/net/" name', f'"{tmp_path}/" name')
+        program += f"END {{ start(); is_idle(2); print {expression} }}"
+        env = {**os.environ, "NETNS": "1 1 1 2 2 1", "SAMPLE": str(number), "ACTIVITY": activity}
+        return subprocess.run([*awk, program], input="", env=env, capture_output=True, text=True, check=True)
+
+    activity = sample(1, first, "", "ACTIVITY").stdout
+    assert sample(3, last, activity, "is_idle(2)").stdout == f"{idle:d}\n"

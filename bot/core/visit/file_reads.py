@@ -17,7 +17,8 @@ It can read:
   other than TCP count only if the namespace had used IPv6 for more than autoconfiguration before the first sample.
 - `all_sockets(i)`, `tcp4_sockets(i)`, `tcp6_sockets(i)`: the values of `sockets_of` that most probes need, cached.
 - `has_only_tcp(i)`: true if all sockets of a container's namespace are in its TCP tables, so that its other tables need
-  not be read. `short_unix_table(i)` is the text of its file `unix`, or "" if it has more than 100 sockets.
+  not be read. `has_only_tcp4(i)` is the same for IPv4 alone.
+- `short_unix_table(i)`: the text of a container's file `unix`, or "" if it has more than 100 sockets.
 - `processes()`: the number of processes that were read with `pid/stat`. `PROC[n]` is the id of one, `NAME[pid]` its
   command, `AFTER[pid]` the fields of its stat line after the command.
 - a long file of which only little is needed: read it with `getline` from its path, then `close` it. Other probes do not

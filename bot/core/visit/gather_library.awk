@@ -18,10 +18,10 @@ function ask(text) { PLAN[++ASKED] = text }
 function carry(text) { CARRIED[++LINES] = text; KEPT[++KEEPS] = text }
 function net(i, name) { return "/proc/" PID[i] "/net/" name }
 function spaces() { say(SPACES ? SPACE_LINES : "\n") }
-function file_text(path,   text) { # begins with a newline, so that every line can be searched for by its start
+function file_text(path,   text, part) { # begins with a newline, so that every line can be searched for by its start
   if (path in FILE_TEXT) return FILE_TEXT[path]
-  RS = "\001"; text = (getline text <path) > 0 ? "\n" text : ""; RS = "\n"; close(path)
-  return FILE_TEXT[path] = text
+  RS = "\001"; while ((getline part <path) > 0) text = text part; RS = "\n"; close(path)
+  return FILE_TEXT[path] = text == "" ? "" : "\n" text
 }
 function line_after(text, at) { text = substr(text, at + 1); return substr(text, 1, index(text, "\n") - 1) }
 function file_row(path, prefix,   text, at) {
