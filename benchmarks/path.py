@@ -26,7 +26,7 @@ from bot.settings import CHECKED_OUT_PLAYBOOKS
 from tests.engine.path.network import ADDRESSES, network
 
 TITLE = "response time of `netdiag path`"
-ROUNDS = 2
+ROUNDS = 5
 DROP = "iptables-legacy -A INPUT -p tcp -j DROP"
 SERVICES = """awk 'BEGIN {
   print "*nat\\n:KUBE-SERVICES -\\n-A PREROUTING -j KUBE-SERVICES"
