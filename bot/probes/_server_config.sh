@@ -41,12 +41,16 @@ print_server_config() { # pid
   echo "config :0:files"
   for _ in 1 2 3 4; do # levels of includes
     set --
+    # Every argument of find must be a whole absolute path, or find reads it as an expression.
+    set -f
     for path in $paths; do
-      case $path in /*) ;; *) path=$base/$path ;; esac
-      [ ! -d "$path" ] || path="$path/*.cfg"
+      case $path in /*) directory= ;; *) directory=/${base#/}/ ;; esac
+      [ ! -d "$directory$path" ] || path="$path/*.cfg"
+      set +f
       # shellcheck disable=SC2086 # includes are globs
-      set -- "$@" $path
+      set -- "$@" "$directory"$path
     done
+    set +f
     [ $# -gt 0 ] || break
     statements=$(config_statements "$@")
     printf '%s\n' "$statements"

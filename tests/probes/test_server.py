@@ -61,3 +61,19 @@ def test_the_backlog_of_a_socket(tmp_path: Path, process, option, files, local, 
             rest, configs = split_server_configs(printed)
             found = describe_server({"pid": server.pid, "process": process}, local, None, configs, {})["server"]
             assert (rest.strip(), found.backlog, found.source.removeprefix(f"{tmp_path}/")) == ("", backlog, source)
+
+
+@pytest.mark.parametrize("shell", SHELLS, ids=" ".join)
+def test_the_name_of_the_working_directory_is_not_run(tmp_path: Path, shell) -> None:
+    (tmp_path / "site").mkdir()
+    directory = Path(f"{tmp_path}/site -exec touch {tmp_path}/marker ; -path ")
+    directory.mkdir(parents=True)
+    (directory / "gunicorn.conf.py").write_text("backlog = 64\n")
+    (directory / "named.py").write_text(NAMED)
+    argv = [sys.executable, "-IS", "named.py", "gunicorn"]
+    with subprocess.Popen(argv, cwd=directory, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:
+        server.stdout.readline()
+        script = f"{PRINT_SERVER_CONFIG}\nprint_server_config {server.pid}"
+        printed = subprocess.run([*shell, "-c", script], capture_output=True, text=True, check=True).stdout
+    assert not (tmp_path / "marker").exists()
+    assert ":1:backlog = 64" in printed

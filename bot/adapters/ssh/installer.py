@@ -10,7 +10,7 @@ from bot.core.change.host_preflight import PREFLIGHT
 from bot.core.change.host_program import DEFAULT_LAYOUT, HostLayout, list_library_files
 from bot.core.errors import RequestError
 from bot.core.gate import requests
-from bot.core.gate.requests import GATE, LIMITS, PROTOCOL, REINSTALL, make_digest, name_probe_file
+from bot.core.gate.requests import GATE, LIMITS, PROTOCOL, REINSTALL, SECURITY_REVISION, make_digest, name_probe_file
 from bot.core.gate.table import write_table
 from bot.core.visit.program import compose_library, compose_probe_file
 from bot.core.visit.scripts import read_script
@@ -44,6 +44,7 @@ def list_files(
     return {
         "gate": f"#!/bin/sh\n{gate}",
         "gate.awk": read_script(requests.__name__, "gate.awk"),
+        "security-revision": f"{SECURITY_REVISION}\n",
         "table": write_table(actions.catalog().values()),
         "visit": compose_library(),
         **library,

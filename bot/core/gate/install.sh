@@ -10,6 +10,7 @@ put() { # file, mode, text; a name with a dot is ignored by sudo until it has be
   mv -f "$1.new" "$1"; changed=yes
 }
 checksums() ( cd "$1" && cksum ./* ./*/* || : ) 2>/dev/null # minimal hosts have no diff
+revision() { cat "$DIR/$1/security-revision" 2>/dev/null || echo 0; }
 [ "$(id -u)" = 0 ] || fail 'run this as root'
 account=$(grep "^$LOGIN:" /etc/passwd) || ! id "$LOGIN" >/dev/null 2>&1 || fail "$LOGIN is not a local user"
 # The installer replaces the user's keys, so it must never take over a person's account or the bot's own.
@@ -33,6 +34,10 @@ case ${1:-install} in
       # The previous release stays, so that a bot that has not been upgraded yet keeps working.
       [ ! -d "$DIR/current" ] || { rm -rf "$DIR/previous"; mv "$DIR/current" "$DIR/previous"; }
       mv "$DIR/new" "$DIR/current"; changed=yes
+    fi
+    # The key can name any installed probe, so those with a known vulnerability must not wait for `prune`.
+    if [ -d "$DIR/previous/probes" ] && [ "$(revision previous)" -lt "$(revision current)" ]; then
+      rm -r "$DIR/previous/probes"; changed=yes
     fi
     put "$DIR/gate" 755 "$(cat "$DIR/current/gate")"
     [ -e "$LIMITS" ] || [ -L "$LIMITS" ] || put "$LIMITS" 644 "$FIRST_LIMITS"

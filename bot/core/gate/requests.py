@@ -15,6 +15,8 @@ from bot.core.visit.program import compose_probe_file, list_parameters, sample_i
 
 PROTOCOL = 1
 """Raise it when a request, the table or a probe file of the previous release would no longer work."""
+SECURITY_REVISION = 1
+"""Raise it when a probe of an earlier release turns out to be unsafe. The installer then removes the earlier probes."""
 GATE = "/usr/libexec/netdiag/gate"
 LIMITS = "/etc/netdiag/limits"
 REINSTALL = "run the installer from `netdiag gate script` on the host"

@@ -51,3 +51,15 @@ def test_uninstall_removes_only_the_keys_of_the_gate(root: Path) -> None:
 def test_it_does_not_take_over_the_account_that_runs_the_bot(root: Path) -> None:
     (root / KEYS).with_name("id_ed25519").touch()
     assert "already exists for another purpose" in install(root)
+
+
+@pytest.mark.parametrize(("vulnerable", "kept"), [(True, False), (False, True)])
+def test_an_upgrade_keeps_the_previous_probes_unless_they_are_vulnerable(root: Path, vulnerable, kept) -> None:
+    install(root)
+    releases = root / "usr/libexec/netdiag"
+    (releases / "current/probes/listen_queues.0123456789ab").touch()
+    if vulnerable:
+        (releases / "current/security-revision").unlink()
+    assert install(root) == "changed"
+    assert (releases / "previous/probes/listen_queues.0123456789ab").exists() is kept
+    assert (releases / "previous/table").exists()
