@@ -70,15 +70,6 @@ read_forwarded() {
       echo "unreplied $protocol $to $port $recent $age $from $translated ${inside:-0}"
     done
 }
-read_logs() { # the last lines of the logs that have just been written to
-  { find /var/log /var/lib/docker/containers -maxdepth 4 -type f -mmin -1 ! -path '*/audit/*' \
-      \( -name '*log' -o -name messages \) | {
-      set --; while [ $# -lt 30 ] && read -r file; do set -- "$@" "$file"; done
-      [ $# = 0 ] || tail -n 100 /dev/null "$@" # with several files, tail prints their names
-    }
-    [ ! -d /run/systemd/system ] || { echo '==> journal'; timeout 2 journalctl -q -n 200 --since -6s; }
-  } 2>/dev/null | awk -v now="$(date +%M:%S)" "$FIND_LIMITS"
-}
 explain_closing() { # namespace, port; names the server that closes its connections, and reads its log
   port=$2; place=$1; set -- $PLAN
   while [ "$1" != "$place" ]; do shift 3; done

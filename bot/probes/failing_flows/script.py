@@ -24,6 +24,7 @@ SCRIPT = (
     require_tools("ss", "awk", "ip")
     + BARRED
     + LIST_CONNTRACK
+    + read_script(__name__, "read_logs.sh")
     + read_script(__name__, "read_own_log.sh")
     + read_script(
         __name__,

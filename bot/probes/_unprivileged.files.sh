@@ -1,0 +1,62 @@
+# Functions for a script that runs without privileges. $view says whose files it sees.
+# shellcheck disable=SC2154,SC2034 # $view is set by run_as; the results are read by the script
+
+# A pattern for the process's files begins with this, as in `for file in "$root"/etc/*`.
+root=; [ "$view" = host ] || root=/proc/self/fd/6
+
+with_file() ( # path, command; runs the command with the file as its input, and fails for anything but a regular file
+  make_absolute "$1"
+  if [ "$view" != host ]; then shift; with_file_below_root "$absolute" "$@"; exit; fi
+  [ -f "$1" ] && exec <"$1" && [ -f /proc/self/fd/0 ] || exit 1
+  shift
+  "$@"
+)
+
+make_absolute() { # path; sets $absolute
+  case $1 in /*) absolute=$1; return ;; esac
+  absolute=$(readlink /proc/self/cwd && echo .) # the dot preserves line breaks at the end of the name
+  absolute=${absolute%?.}
+  absolute=${absolute%/}/${1#./}
+}
+
+make_printable() { # name; sets $printable to the name with "?" for each control character
+  case $1 in
+    *[!\ -~]*) printable=$(printf %s "$1" | tr '\001-\037\177' '?') ;;
+    *) printable=$1 ;;
+  esac
+}
+
+# The kernel would resolve a container's symlinks against the host's root, so the path is followed one name at a time.
+# Descriptor 7 is the directory reached so far, and `walked` is its path without symlinks. After a symlink or `..` the
+# walk starts again at the root, so it cannot climb above it. The limit on steps ends symlink loops.
+with_file_below_root() { # absolute path, command
+  todo=$1 walked='' steps=0
+  shift
+  while [ -n "$todo" ] && [ $(( steps += 1 )) -le 256 ]; do
+    [ -n "$walked" ] || exec 7<"$root/."
+    part=${todo%%/*}; todo=${todo#"$part"}; entry=/proc/self/fd/7/$part
+    if [ "${part:-.}" = . ]; then todo=${todo#/}
+    elif [ "$part" = .. ]; then todo=${walked%/*}$todo walked=
+    elif [ -L "$entry" ]; then
+      link=$(readlink "$entry" && echo .) || return
+      case $link in /*) todo=${link%?.}$todo ;; *) todo=$walked/${link%?.}$todo ;; esac; walked=
+    elif [ -z "$todo" ]; then with_entry "$entry" "$@"; return
+    else exec 8<"$entry/."; [ /proc/self/fd/8/.. -ef /proc/self/fd/7 ] || return; exec 7<&8; walked=$walked/$part
+    fi
+  done
+  return 1
+}
+
+# A container can create a device node that anybody may open, and opening some devices has an effect. Python can check
+# a file without opening it (O_PATH). A shell can only compare the open file with the directory entry before it reads.
+with_entry() { # an entry of the directory that descriptor 7 holds, command
+  entry=$1
+  shift
+  [ -f "$entry" ] || return
+  # Files of these file systems look regular, but reading them can block or change the kernel's state.
+  case $(stat -f -c %T /proc/self/fd/7/.) in proc | sysfs | debugfs | tracefs) return 1 ;; esac
+  if command -v python3 >/dev/null; then python3 -I -S -c "$OPEN_PINNED" "$entry" "$@"; return; fi
+  exec <"$entry"
+  [ -f /proc/self/fd/0 ] && opened=$(stat -L -c %d:%i /proc/self/fd/0) && [ "$opened" = "$(stat -c %d:%i "$entry")" ] &&
+    "$@"
+}

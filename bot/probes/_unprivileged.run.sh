@@ -1,0 +1,107 @@
+# Functions that run a script without privileges. `_unprivileged.py` describes how to use them.
+
+read_process_ids() { # pid or "self"; sets $process_uid, $process_euid and $process_gid
+  process_uid='' process_euid='' process_gid=''
+  while read -r status_key status_real status_effective _; do
+    case $status_key in
+      Uid:) process_uid=$status_real process_euid=$status_effective ;;
+      Gid:) process_gid=$status_real; return 0 ;;
+    esac
+  done <"/proc/$1/status"
+  return 1
+} 2>/dev/null
+
+choose_drop_command() { # uid, gid; sets $drop_command to the words that make $drop_tool run a command as that user
+  case $drop_tool in
+    *setpriv)
+      drop_command="$drop_tool --reuid $1 --regid $2 --clear-groups --inh-caps=-all --bounding-set=-all --no-new-privs" ;;
+    nsenter) drop_command="nsenter -S $1 -G $2" ;;
+    *) drop_command= ;;
+  esac
+}
+
+find_drop_tool() { # sets $drop_tool; fails if this host cannot run a script without privileges
+  [ -z "${drop_tool:-}" ] || return 0
+  command -v setsid >/dev/null && read_process_ids self || return
+  # Any other login has no privileges to drop.
+  [ "$process_euid" = 0 ] || { drop_tool=none; return 0; }
+  # Each tool is tried, because the setpriv of busybox cannot change the user, and a user namespace may forbid it.
+  for drop_tool in /usr/bin/setpriv /bin/setpriv nsenter; do
+    choose_drop_command "$NOBODY" "$NOBODY"
+    $drop_command true 2>/dev/null && return
+  done
+  drop_tool=
+  return 1
+}
+
+limits_have() { # a line of the host's limits file, as an extended regular expression
+  [ -e "${NETDIAG_LIMITS:-$LIMITS_FILE}" ] &&
+    grep -qsE "^[[:space:]]*$1[[:space:]]*(#.*)?\$" "${NETDIAG_LIMITS:-$LIMITS_FILE}"
+}
+
+may_read() { # "logs", "configuration" or "files"; if they cannot be read, prints why and fails
+  if limits_have "deny[[:space:]]+$1"; then echo "not-read $1 denied"; return 1; fi
+  find_drop_tool || { echo "not-read $1 unsafe"; return 1; }
+}
+
+run_as() ( # uid, gid, "host" or "process" (the root directory is descriptor 6), script, its arguments
+  case $1$2 in '' | *[!0-9]*) exit 125 ;; esac
+  find_drop_tool || exit 125
+  choose_drop_command "$1" "$2"
+  script="view=$3; $FILE_FUNCTIONS$4"
+  shift 4
+  # The other user can inspect the script's process, so it inherits no variables and no descriptors of the visit.
+  # shellcheck disable=SC2086 # the command consists of fixed words and numbers
+  env -i PATH="$PATH" LC_ALL=C setsid sh -c "$SUPERVISE" sh $drop_command sh -c "$script" sh "$@" \
+    2>/dev/null 3>&- 4>&- 5>&- 7>&- 8>&- 9>&-
+  exit $? # keeps the shell from replacing itself with setsid, which then would not wait
+) 2>/dev/null
+
+run_as_nobody() ( # script, its arguments
+  cd / && run_as "$NOBODY" "$NOBODY" host "$@" 6>&-
+)
+
+sees_host_files() { # pid, or 0 for the host
+  [ "$1" = 0 ] || { [ "/proc/$1/root" -ef / ] && [ "/proc/$1/ns/mnt" -ef /proc/self/ns/mnt ]; }
+}
+
+run_as_process() ( # pid, script, its arguments
+  case $1 in '' | *[!0-9]*) exit 125 ;; esac
+  process=/proc/$1 pid=$1
+  shift
+  read_process_ids "$pid" || exit 125
+  user=$process_uid group=$process_gid
+  # Anybody can start a setuid program such as sudo, under a name and with arguments of their choice.
+  if [ "$user" = 0 ] && { [ ! -f "$process/exe" ] || [ -u "$process/exe" ]; }; then user=$NOBODY group=$NOBODY; fi
+  exec <"$process/cmdline"
+  cd "$process/cwd" || cd / || exit 125
+  if sees_host_files "$pid"; then run_as "$user" "$group" host "$@" 6>&-
+  elif [ -d "$process/root/." ]; then
+    [ "$process/root" -ef / ] || user=$NOBODY group=$NOBODY
+    run_as "$user" "$group" process "$@" 6<"$process/root/."
+  # This login may not inspect the process. Its files are the host's, unless it is in a container.
+  elif grep -qE '[0-9a-f]{64}' "$process/cgroup"; then exit 125
+  else run_as "$NOBODY" "$NOBODY" host "$@" 6>&-
+  fi
+) 2>/dev/null
+
+run_as_owner() ( # absolute path, script, its further arguments
+  case $1 in /*/*) directory=${1%/*} ;; /?*) directory=/ ;; *) exit 125 ;; esac
+  entry=./${1##*/} script=$2
+  shift 2
+  # From here on, renaming a parent directory no longer changes which file is meant.
+  cd "$directory" && owners=$(stat -c '%u:%A' . "$entry") || exit 125
+  of_directory=${owners%%[!0-9A-Za-z:-]*} of_entry=${owners##*[!0-9A-Za-z:-]}
+  # The owner of a directory can replace its entries, and so chooses which file is read.
+  user=${of_directory%%:*}
+  [ "$user" != 0 ] || user=${of_entry%%:*}
+  if [ "$user" = 0 ]; then
+    # Root reads only a regular file that nobody else can replace, and that no symlink led to.
+    case "$of_directory $of_entry" in
+      0:d????-??-?\ 0:-*) [ "$(readlink /proc/self/cwd)" = "$directory" ] || user=$NOBODY ;;
+      *) user=$NOBODY ;;
+    esac
+  fi
+  # The file's group would be a privilege that its owner may not have.
+  run_as "$user" "$NOBODY" host "$script" "$entry" "$@" 6>&- </dev/null
+) 2>/dev/null
