@@ -58,6 +58,8 @@ def check_changes(name: str, access: HostAccess, summary: str) -> Iterator[Docto
 
 
 def _list_notes(access: HostAccess) -> Iterator[str]:
+    if access.gate and access.gate.privacy:
+        yield f"limits: {', '.join(access.gate.privacy)}"
     absent = ", ".join(tool for tool in OPTIONAL_TOOLS if tool not in access.tools)
     yield "all required tools are installed" + (absent and f" (optional and missing: {absent})")
     if access.systemd is None:

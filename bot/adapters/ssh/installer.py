@@ -26,7 +26,14 @@ FIRST_LIMITS = """\
 allow read
 # allow connect anywhere 10.0.0.0/8
 # allow sysctl.set host net.core.somaxconn 1024..65535
-# allow service.reload host nginx.service"""
+# allow service.reload host nginx.service
+
+# Read no logs: application logs, keepalived's log, the journal and the kernel log.
+# deny logs
+# Read no application's configuration files, arguments or environment. resolv.conf, hosts and sysctl files still are.
+# deny configuration
+# Let findings quote log lines, which may contain secrets. Guests, assistants and recordings never get them.
+# allow log-lines"""
 _KEY = re.compile(r"((?:ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/=]+)(?: .*)?")
 
 

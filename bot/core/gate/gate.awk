@@ -37,6 +37,8 @@ function read_limits(   line, n, word, k, m, choice, at, valid) { # returns what
   while ((getline line <limits) > 0) {
     at++; sub(/#.*/, "", line); gsub(/[\r\t]/, " ", line)
     if (!(n = split(line, word, " "))) continue
+    # The probes enforce these lines themselves, because they apply in root mode too.
+    if (line ~ /^ *(deny +(logs|configuration)|allow +log-lines) *$/) { PRIVACY[word[1] " " word[2]] = 1; continue }
     valid = word[1] == "allow" && word[2] ~ /^[a-z][a-z0-9_.]*$/
     valid = valid && (word[2] == "read" ? n == 2 : word[3] ~ /^(host|anywhere)$/)
     # "10.*" would also match names, and a mistyped range or network would silently match nothing.
@@ -239,6 +241,7 @@ function define_checks(name, kind) {
 function describe(   out, k, id) { # for `netdiag doctor`
   out = "printf '%s\\n' " quote("error " BROKEN)
   for (k = 1; k <= RULES && BROKEN == ""; k++) out = out " " quote(flatten(RULE[k]))
+  if (BROKEN == "") for (k in PRIVACY) out = out " " quote("privacy " k)
   for (id in COMMAND) out = out " " quote("has " id)
   return out "\nfor file in \"$DIR\"/*/probes/*; do echo \"has ${file##*/}\"; done"
 }

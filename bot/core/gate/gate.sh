@@ -38,7 +38,7 @@ gate_change() { # verb, settings, the functions that the rollback needs too, the
   return $gate_status
 }
 gate_serve() {
-  export PATH="$SEARCH_PATH" LC_ALL=C; unset IFS ENV BASH_ENV CDPATH; cd / || exit
+  export PATH="$SEARCH_PATH" LC_ALL=C NETDIAG_LIMITS="$LIMITS"; unset IFS ENV BASH_ENV CDPATH; cd / || exit
   gate_nl='
 '
   while gate_program=$(

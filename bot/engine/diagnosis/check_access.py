@@ -52,6 +52,8 @@ class GateAccess(FrozenModel):
     """Whether the same key also starts a shell, which defeats the gate."""
     installed: frozenset[str] = Field(default=frozenset(), exclude=True)
     """Its probe files and the IDs of its commands."""
+    privacy: tuple[str, ...] = ()
+    """The lines of its limits file about logs and configuration, such as "deny logs"."""
 
 
 class HostAccess(FrozenModel):
@@ -179,6 +181,7 @@ async def _check_gate(shell: Shell, host: Host, text: str) -> GateAccess:
         error="".join(find("error")),
         grants_shell=isinstance(tried, ProgramOutput),
         installed=frozenset(find("has")),
+        privacy=tuple(sorted(find("privacy"))),
     )
 
 

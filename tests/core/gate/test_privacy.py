@@ -1,0 +1,48 @@
+"""The lines of the limits about logs and configuration: the gate accepts them, and the probes enforce them."""
+
+import os
+from collections.abc import Iterator
+
+import pytest
+
+from bot.probes._unprivileged import UNPRIVILEGED
+from tests.fakes.gate import SYSTEMS, GateHost
+
+pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="the limits must belong to root")
+LINES = ("deny logs", "deny configuration", "allow log-lines")
+REPORT = f"""{UNPRIVILEGED}
+run_visit() {{
+  for line in 'deny[[:space:]]+logs' 'deny[[:space:]]+configuration' 'allow[[:space:]]+log-lines'; do
+    if limits_have "$line"; then echo yes; else echo no; fi
+  done
+}}
+"""
+
+
+@pytest.fixture(scope="module", params=SYSTEMS)
+def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
+    """A gate whose visit prints which of the three lines a probe finds."""
+    host = GateHost(tmp_path_factory.mktemp("gate"), request.param, {"visit": REPORT})
+    with host.serve(["env", "NETDIAG_LIMITS=/dev/null"]):
+        yield host
+
+
+@pytest.mark.parametrize("spelling", ["{} {}", "{} {}\r", "\t{}\t \t{} ", "{}\r{}", "{} {}#é", "{} {} # why\r"])
+def test_the_probes_find_every_spelling_that_the_gate_accepts(gate: GateHost, spelling: str) -> None:
+    for line in LINES:
+        gate.allow("allow read", *(f"# {other}" for other in LINES), spelling.format(*line.split()))
+        assert gate.ask("visit|n|1").stdout.decode().split() == ["yes" if line == other else "no" for other in LINES]
+        assert f"\nprivacy {line}\n" in gate.ask("describe").stdout.decode()
+
+
+@pytest.mark.parametrize(
+    "line", ["deny", "deny log", "deny files", "deny logs host", "deny log-lines", "allow log-lines host", "allow logs"]
+)
+def test_any_other_line_is_malformed(gate: GateHost, line: str) -> None:
+    gate.allow("allow read", line)
+    assert gate.ask("visit|n|1").refusal == f"{gate.limits}:2 is malformed"
+
+
+def test_a_request_cannot_choose_the_limits_file(gate: GateHost) -> None:
+    gate.allow("allow read", "deny logs")
+    assert "unknown parameter" in gate.ask("visit|n|1\twith|NETDIAG_LIMITS|/dev/null").refusal
