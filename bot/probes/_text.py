@@ -49,6 +49,9 @@ STAT_LINES = r"^[0-9]+ \(|\) [A-Za-z] -?[0-9]+ -?[0-9]+ -?[0-9]+ -?[0-9]+ "
 LIST_PROCESSES = read_script(__name__, "_text.list_processes.sh")
 """Shell function for scripts that need the parent or the start time of all processes."""
 
+LIST_DESCRIPTORS = read_script(__name__, "_text.list_descriptors.sh")
+"""Shell functions `list_descriptors` and `list_links`, in whose output a file name cannot imitate a row."""
+
 FIND_RULE_SAVERS = read_script(__name__, "_text.find_rule_savers.sh")
 """Shell functions. Each variant of `iptables-save` lists only its own backend, and the nft one would load nf_tables."""
 

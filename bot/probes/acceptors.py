@@ -12,7 +12,14 @@ from dataclasses import dataclass, field
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.visit.probe import DENIED, Facts, Idle, JoinedFacts, ParseError, PartialFacts, Probe, Reading
 from bot.core.visit.scripts import read_script
-from bot.probes._text import LIST_PROCESSES, parse_number, parse_process_line, parse_process_stat, require_tools
+from bot.probes._text import (
+    LIST_DESCRIPTORS,
+    LIST_PROCESSES,
+    parse_number,
+    parse_process_line,
+    parse_process_stat,
+    require_tools,
+)
 from bot.probes.listen_queues import ListenFacts
 from bot.probes.socket_fds import parse_open_file_limit
 
@@ -51,7 +58,12 @@ class AcceptorsFacts(PartialFacts):
     """Processes that hold a listener whose accept queue is at least 80% full; at most 32."""
 
 
-SCRIPT = require_tools("grep", "awk", "ls") + LIST_PROCESSES + read_script(__name__, "acceptors.sample_threads.sh")
+SCRIPT = (
+    require_tools("grep", "awk", "ls")
+    + LIST_PROCESSES
+    + LIST_DESCRIPTORS
+    + read_script(__name__, "acceptors.sample_threads.sh")
+)
 
 _FROZEN = frozenset({"do_freezer_trap", "__refrigerator"})
 _TASK = re.compile(r"task/(\d{1,10})/(stat|wchan)")

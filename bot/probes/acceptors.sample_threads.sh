@@ -10,17 +10,14 @@ family=$(list_processes | awk '
     for (i = 1; i <= n; i++) { split(line[i], word); if (word[1] == "accepts") holder[word[3]] = 1 } }
   $1 in holder || $2 in holder { print "/proc/" $1 "/fd" }' | head -n 256)
 [ -n "$family" ] || { echo none; exit 0; }
-held=$(ls -ln $family /dev/null 2>/dev/null | awk '
+held=$(list_descriptors $family | awk '
   BEGIN { n = split(ENVIRON["CARRY"], line, "\n")
     for (i = 1; i <= n; i++) {
       split(line[i], word); if (word[1] == "accepts") queued["socket:[" word[2] "]"] = word[2]
     }
   }
-  /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); at = part[3]; next }
-  / -> / {
-    count[at]++
-    if ($NF in queued && !((at, $NF) in told) && m < 32) { told[at, $NF] = 1; row[++m] = at " " queued[$NF] }
-  }
+  { count[$1]++ }
+  $3 in queued && !(($1, $3) in told) && m < 32 { told[$1, $3] = 1; row[++m] = $1 " " queued[$3] }
   END { for (i = 1; i <= m; i++) { split(row[i], word); print "holds", row[i], count[word[1]] } }')
 printf '%s\n' "$held"
 files= own= groups=

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from bot.core.visit.probe import Cost, Facts, Idle, JoinedFacts, ParseError, Probe, Reading, Sampling
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
-from bot.probes._text import parse_number, require_tools
+from bot.probes._text import LIST_DESCRIPTORS, parse_number, require_tools
 
 PAUSE = 3
 """Minimum seconds between the two samples. On a slow host, the first one ends late in the visit."""
@@ -28,7 +28,9 @@ class LeftOpenFacts(Facts):
     """Seconds since the last packet on the oldest CLOSE_WAIT socket, by pid; null if `ss` does not report it."""
 
 
-SCRIPT = require_tools("awk", "ls") + read_script(__name__, "left_open.recheck_sockets.sh", PAUSE=PAUSE)
+SCRIPT = (
+    require_tools("awk", "ls") + LIST_DESCRIPTORS + read_script(__name__, "left_open.recheck_sockets.sh", PAUSE=PAUSE)
+)
 
 
 def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> LeftOpenFacts:

@@ -9,8 +9,8 @@ set -- $(printf '%s\n' "$CARRY" | awk -v up="$up" -v pause="$PAUSE" '
 [ "$1" = 0.00 ] || sleep "$1" || sleep "$PAUSE"
 shift
 read -r up rest </proc/uptime
-ls -ln "$@" /dev/null 2>/dev/null | awk -v up="$up" '
-  / -> socket:/ { open[$(NF - 2)] = $NF }
+list_descriptors "$@" | awk -v up="$up" '
+  { open[$1, $2] = $3 }
   END {
     lines = split(ENVIRON["CARRY"], line, "\n")
     for (i = 1; i <= lines; i++) {
@@ -18,7 +18,7 @@ ls -ln "$@" /dev/null 2>/dev/null | awk -v up="$up" '
       if (word[2] == "since") { printf "seconds %.2f\n", up - word[3]; continue }
       kept = 0
       for (k = 5; k <= n; k++) {
-        split(word[k], part, ":"); if (open["/proc/" word[3] "/fd/" part[1]] == "socket:[" part[2] "]") kept++
+        split(word[k], part, ":"); if (open[word[3], part[1]] == "socket:[" part[2] "]") kept++
       }
       print word[2], word[3], n - 4, kept, word[4]
     }

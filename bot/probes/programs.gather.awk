@@ -41,8 +41,10 @@ function programs_users(row, m,   k, line, word, uid) {
 function programs_group(path,   k, line, found) { # the line that names the unit or container
   for (k = 1; k <= ROWS[path]; k++) {
     line = ROW[path, k]
-    if (line ~ /^0::\/./ || line ~ /:name=systemd:\/./) return line
-    if (line ~ /:\/./) found = line
+    if (line ~ /^[^:]*:[^:]*:\/./) found = line
+    if (line ~ /^(0:|[0-9]+:name=systemd):\/./) break
   }
-  return found
+  # The owner of a cgroup chooses the names below it. They must not add a column, or fill the section.
+  gsub(/\t/, "?", found)
+  return substr(found, 1, 600)
 }

@@ -8,7 +8,7 @@ from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, P
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._cgroup import parse_cgroup
-from bot.probes._text import get_known_facts, parse_number, require_evidence
+from bot.probes._text import LIST_DESCRIPTORS, get_known_facts, parse_number, require_evidence
 from bot.probes._workload import describe_workload
 from bot.probes.netns import NetnsFacts
 from bot.probes.units import UnitsFacts
@@ -56,13 +56,13 @@ GATHER = Gather(
     awk=read_script(__name__, "programs.gather.awk", PROGRAMS_MAX_SHOWN=SHOWN),
 )
 
-SCRIPT = "ls -ldn $PLAN 2>/dev/null\n:\n"
+SCRIPT = LIST_DESCRIPTORS + "list_links -d $PLAN\n:\n"
 
 _RUN = re.compile(
     r"run (\d{1,9}) (\d{1,10}) (\d{1,20}) (\d{1,20}) (-|\d{1,20}) (\d{1,10})\t([^\t]{0,4000})\t(.{0,100})", re.DOTALL
 )
 _USER = re.compile(r"user (\d{1,10}) (\S{1,64})")
-_LINK = re.compile(r"l.{0,120} /proc/(\d{1,10})/(exe|ns/net)(?: -> (.{1,4000}))?")
+_LINK = re.compile(r"l[^/]{0,120} /proc/(\d{1,10})/(exe|ns/net)(?: -> (.+))?")
 """A link that this user may not read has no arrow."""
 _CUT = 15
 """The length at which the kernel truncates a process name."""

@@ -4,13 +4,12 @@
 rows=$(grep -sHE '^ *[0-9]+: .* [1-9][0-9]* *$' $PLAN)
 printf '%s\n' "$rows"
 [ "$SAMPLE" != 1 ] && [ -n "$rows" ] || exit 0
-owners=$({ printf '%s\n' "$rows"; echo -; ls -ln /proc/[0-9]*/fd 2>/dev/null; } | awk '
+owners=$({ printf '%s\n' "$rows"; echo -; list_descriptors /proc/[0-9]*/fd; } | awk '
   $0 == "-" { listing = 1; next }
   !listing { wanted[$(NF - 3)] = 1; next }
-  /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); pid = part[3]; next }
-  $NF ~ /^socket:\[/ {
-    inode = substr($NF, 9, length($NF) - 9)
-    if (inode in wanted && !(inode in told)) { told[inode] = 1; print "holds", pid, inode }
+  $3 ~ /^socket:\[/ {
+    inode = substr($3, 9, length($3) - 9)
+    if (inode in wanted && !(inode in told)) { told[inode] = 1; print "holds", $1, inode }
   }')
 printf '\n%s\n' "$owners"
 files=; set -- $owners

@@ -12,6 +12,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, PerSecond, Seconds
 from bot.probes._cgroup import parse_cgroup
 from bot.probes._text import (
+    LIST_DESCRIPTORS,
     STAT_LINES,
     decode_socket,
     format_socket,
@@ -61,7 +62,11 @@ class UdpSocketsFacts(Facts):
 
 GATHER = Gather((), awk=read_script(__name__, "udp_sockets.gather.awk"))
 
-SCRIPT = require_tools("grep", "awk", "ls") + read_script(__name__, "udp_sockets.find_drops.sh", STAT_LINES=STAT_LINES)
+SCRIPT = (
+    require_tools("grep", "awk", "ls")
+    + LIST_DESCRIPTORS
+    + read_script(__name__, "udp_sockets.find_drops.sh", STAT_LINES=STAT_LINES)
+)
 
 _HOLDS = re.compile(r"^holds ([0-9]{1,20}) (\S+)$", re.MULTILINE)
 _PORT = re.compile(r"([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})")

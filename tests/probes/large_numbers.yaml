@@ -54,6 +54,7 @@
 - {program: 'printf "config', input: "listen 80 backlog=<N>;", output: "config input:1:listen 80 backlog=<N>"}
 - {program: '"PPid:"', input: "VmSize: <N> kB\nPPid: 7", output: "7"}
 - {program: 'row = $2 " " $20', input: "/proc/7/stat:7 (a) S 1 7 7 0 -1 0 <N> 0 0 0 <N> 0 0 0 20 0 1 0 <N> 0", output: 7 1 <N>}
+- {program: 'print pid, name, target', input: "/proc/7/fd:\nl 1 0 0 64 Jan 1 00:00 3 -> socket:[<N>]", output: "7 3 socket:[<N>]"}
 - {program: 'units_above(pids) }', vars: {pids: <N>}, input: "", output: ""}
 - program: function transfer(
   input: |
@@ -68,7 +69,7 @@
 - {program: '$1 in holder', env: {CARRY: accepts <N> 7}, input: 8 7 <N>, output: /proc/8/fd}
 - program: 'print "holds", row[i]'
   env: {CARRY: accepts <N> 7}
-  input: &descriptors "/proc/7/fd:\nl 1 0 0 64 Jan 1 00:00 3 -> socket:[<N>]"
+  input: &descriptors 7 3 socket:[<N>]
   output: holds 7 <N> 1
 - {program: '"deaf"', input: "NSpid: 7 1\nSigCgt: <N>0000", output: deaf 7}
 - {program: /STREAM/, input: "::1 STREAM h<N>", output: "::1"}
@@ -109,17 +110,17 @@
   output: 7 0A000001:0050 FFFFFFFE:0050 255.255.255.254 80
 - {program: '$NF ~ /^net:/', input: &link "l 1 0 0 0 Jan 1 00:00 /proc/7/ns/net -> net:[<N>]", output: 7 <N>}
 - {program: '!($2 in seen)', input: "7 <N>\n8 <N+1>\n9 <N>", output: "<N> 7\n<N+1> 8"}
-- {program: 'print "holds", pid, substr', input: *descriptors, output: holds 7 <N>}
+- {program: 'print "holds", pid, substr', input: "/proc/7/fd:\n3 -> socket:[<N>]", output: holds 7 <N>}
 - {program: gratuitous ARP, input: "timer expired <N> seconds ago", output: "from timer expired <N> seconds ago\ntimer expired <N> seconds ago"}
 - {program: ADDRCONF, vars: {source: dmesg}, input: "[<N>.5] TCP: out of memory", output: "dmesg [<N>.5] TCP: out of memory\n1 <N>.5 <N>.5 TCP: out of memory"}
-- {program: '"connections"', input: "3 -> socket:[<N>]\n0 0 a b ino:<N>\n0 0 a b ino:<N+1>\nread", output: connections 1}
+- {program: '"connections"', input: "7 3 socket:[<N>]\n0 0 a b ino:<N>\n0 0 a b ino:<N+1>\nread", output: connections 1}
 - program: function add_frontend
   vars: {most: 9}
   env: {NETNS: <N> 0 1}
   input: "IP Virtual Server\nTCP 0A000001:0050 rr persistent <N>"
   output: "namespace <N>\nmode ipvs\nservice - 0A000001:0050/tcp"
 - {program: 'pause - up', vars: {up: 9, pause: 2}, input: "left-open close_wait 7 <N> 3:<N>", output: /proc/7/fd/3}
-- {program: kept++, env: {CARRY: "left-open close_wait 7 <N> 3:<N> 4:<N+1>"}, input: "/proc/7/fd/3 -> socket:[<N>]", output: close_wait 7 2 1 <N>}
+- {program: kept++, env: {CARRY: "left-open close_wait 7 <N> 3:<N> 4:<N+1>"}, input: *descriptors, output: close_wait 7 2 1 <N>}
 - {program: 'busy[pid] += load', input: "owner <N> 7\n0 128 a b ino:<N> skmem:(r0,d<N>)", output: <N> 7, rounded: true}
 - {program: 'NR <= most { print $2 }', vars: {most: 1}, input: <N> 7, output: "7"}
 - {program: 'line = $10', input: "Tcp: 1 200 120000 -1 <N> <N> <N> <N> 12 <N>", output: "12"}
@@ -166,7 +167,7 @@
 - {program: 'NF == 1 { print >', vars: {most: 1}, input: "ipv4 2 tcp 6 <N>\nipv4 2 tcp 6 <N+1>", output: ipv4 2 tcp 6 <N>}
 - {program: '$1 == "flow"', input: flow a 53 b <N>, output: 53 b}
 - {program: NETMAP, vars: {plan: 53 10.0.0.1, most: 9}, input: "udp dport 53 counter packets <N>\npartial", output: rule udp dport 53 counter packets <N>}
-- {program: 'listing = 1', input: "1: a b <N> 2 0 <N>\n-\n/proc/7/fd:\n3 -> socket:[<N>]\n4 -> socket:[<N+1>]", output: holds 7 <N>}
+- {program: 'listing = 1', input: "1: a b <N> 2 0 <N>\n-\n7 3 socket:[<N>]\n7 4 socket:[<N+1>]", output: holds 7 <N>}
 - {program: function centiseconds, env: {PLAN: unix-watch <N> 0, NEXT_SAMPLE: 0}, input: "", output: ""}
 - {program: '$(NF - 2) == inode', vars: {inode: <N>}, input: "u_str LISTEN 0 <N> /a <N> * 0", output: <N>}
 - {program: 'print inode, owner[inode] }', vars: {inodes: <N>}, input: *descriptors, output: <N> 7}

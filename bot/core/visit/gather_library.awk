@@ -78,11 +78,12 @@ function is_idle(i,   path, state, six) {
   if (SAMPLE == 1) ACTIVITY = ACTIVITY state " "
   return IDLE[i] = index(ENVIRON["ACTIVITY"], state " ") > 0
 }
-function processes(   path, part, line, k) {
+function processes(   path, part, line) {
   if (PROCS) return PROCS
   for (path in ROWS) if (path ~ /^\/proc\/[0-9]+\/stat$/) {
     split(path, part, "/"); line = ROW[path, 1]; PROC[++PROCS] = part[3]
-    for (k = 2; k <= ROWS[path]; k++) line = line " " ROW[path, k] # a name may have line breaks
+    # So short a line ends at a line break in the name. The rest may look like a line that some probe skips.
+    if (length(line) < 40) { line = substr(file_text(path), 2); gsub(/\n/, " ", line) }
     if (match(line, /^.*\)/)) { AFTER[part[3]] = substr(line, RLENGTH + 2); line = substr(line, 1, RLENGTH - 1) }
     sub(/^[0-9]+ \(/, "", line); NAME[part[3]] = line
   }

@@ -12,7 +12,7 @@ from bot.core.visit.probe import NONE, Cost, Gather, JoinedFacts, ParseError, Pa
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._flow import HEX_ADDRESS
-from bot.probes._text import FIND_RULE_SAVERS, parse_number
+from bot.probes._text import FIND_RULE_SAVERS, LIST_DESCRIPTORS, parse_number
 from bot.probes.kube_proxy.services import EmptyService, LocalEndpoint, parse_services
 
 MAX_ROWS = 5_000
@@ -76,12 +76,16 @@ def _explain_stall(said: Mapping[str, str], ages: Mapping[tuple[bool, str], floa
     return next((reason for holds, reason in reasons if holds), "" if ages else None)
 
 
-SCRIPT = FIND_RULE_SAVERS + read_script(
-    __name__,
-    "read_node.sh",
-    MAX_ROWS=MAX_ROWS,
-    HEX_ADDRESS=HEX_ADDRESS,
-    LIST_SERVICES=read_script(__name__, "list_services.awk"),
+SCRIPT = (
+    FIND_RULE_SAVERS
+    + LIST_DESCRIPTORS
+    + read_script(
+        __name__,
+        "read_node.sh",
+        MAX_ROWS=MAX_ROWS,
+        HEX_ADDRESS=HEX_ADDRESS,
+        LIST_SERVICES=read_script(__name__, "list_services.awk"),
+    )
 )
 
 PROBE = Probe(

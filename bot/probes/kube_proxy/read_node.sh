@@ -21,8 +21,11 @@ echo "now $(date +%s)"
 if [ -n "$proxy" ]; then
   echo "process $state"
   # Apart from its own two ports, kube-proxy has connections only to the API server.
-  { ls -l "/proc/$proxy/fd" && ss -tne state established '( sport != :10249 and sport != :10256 )' && echo read; } | awk '
-    match($0, /socket:\[[0-9]+/) { own["ino:" substr($0, RSTART + 8, RLENGTH - 8)] }
+  {
+    list_descriptors "/proc/$proxy/fd"
+    [ -d "/proc/$proxy" ] && ss -tne state established '( sport != :10249 and sport != :10256 )' && echo read
+  } | awk '
+    NF == 3 { if ($3 ~ /^socket:/) own["ino:" substr($3, 9, length($3) - 9)]; next }
     match($0, /ino:[0-9]+/) && substr($0, RSTART, RLENGTH) in own && !/timer:\(on,[^,]*,([3-9]|[1-9][0-9])/ { open++ }
     $0 == "read" { print "connections", open + 0 }'
 fi

@@ -13,19 +13,23 @@ function walk_all(   command, tables) {
   command = "echo /proc/[0-9]*/fd"; command | getline tables; close(command)
   walk(tables); unwalked = 0
 }
-function read_links(tables,   command, table, pid) {
-  # GNU find is cheaper than ls. /dev/null makes ls print a header even for a single directory.
-  command = with_ls ? "exec ls -ln /dev/null" tables : "exec find" tables " -printf '%h %f -> %l\\n'"
-  command = command " 2>/dev/null"
+function read_links(tables,   command, rows, table, pid) {
+  # GNU find is cheaper than ls. It prints line breaks in a file name, so the name is cut too short to imitate a row.
+  if (with_ls) command = ENVIRON["LIST_DESCRIPTORS"] "list_descriptors" tables
+  else command = "exec find" tables " -printf '%h %f %.24l\\n' 2>/dev/null"
   while ((command | getline) > 0) {
-    if ($1 != table && $1 ~ /^\/proc\/[0-9]+\/fd:?$/) { table = $1; pid = substr(table, 7) + 0; first[pid] = total + 1 }
-    if (NF > 2) add_link(pid, $(NF - 2), $NF)
+    rows++
+    if ($1 != table) {
+      if (!is_socket($3) || !with_ls && $1 !~ /^\/proc\/[0-9]+\/fd$/) { count_tun($3); continue }
+      table = $1; pid = substr(table, with_ls ? 1 : 7) + 0; first[pid] = total + 1
+    }
+    add_link(pid, $2, $3)
   }
   close(command)
-  if (table == "" && !with_ls) { with_ls = 1; read_links(tables) }
+  if (!rows && !with_ls) { with_ls = 1; read_links(tables) }
 }
 # readlink needs one system call for each link instead of two, but prints no names. They are matched by position, which
-# fails if a target contains a newline, or with the readlink of busybox.
+# fails with the readlink of busybox. A newline in a target adds a line, so the result is then discarded.
 function read_huge_table(table,   pid, high, good) {
   pid = substr(table, 7) + 0; first[pid] = total + 1; gaps = 0
   # New descriptors take the lowest free number, so a huge table is usually dense and need not be listed.
@@ -43,8 +47,10 @@ function read_descriptors(table, pid, list,   command, n, name, i) {
   close(command)
   return n && i == n
 }
+function is_socket(target) { return target ~ /^socket:\[[0-9]+\]$/ }
+function count_tun(target) { tuns += target ~ /^\/dev\/(net\/tun|tap[0-9]+)$/ }
 function add_link(pid, descriptor, target) { # returns whether it is a socket
-  if (target !~ /^socket:\[[0-9]+\]$/) { tuns += target ~ /^\/dev\/(net\/tun|tap[0-9]+)$/; return 0 }
+  if (!is_socket(target)) { count_tun(target); return 0 }
   inodes[++total] = substr(target, 9, length(target) - 9); descriptors[total] = descriptor
   return last[pid] = total
 }

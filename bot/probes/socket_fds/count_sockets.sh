@@ -2,7 +2,7 @@
 # shellcheck disable=SC2086 # split into words on purpose
 
 has_ss=; ! command -v ss >/dev/null || has_ss=yes
-found=$(printf '%s\n' "$PLAN" |
+found=$(printf '%s\n' "$PLAN" | LIST_DESCRIPTORS=$LIST_DESCRIPTORS \
   awk -v has_ss="$has_ss" -v shown="$MAX_SHOWN" -v large="$LARGE" -v crowd="$HUGE" "$COUNT_SOCKETS") || exit
 printf '%s\n\n' "$found"
 files= links=

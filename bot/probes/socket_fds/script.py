@@ -3,7 +3,7 @@
 from bot.core.visit.file_reads import SIZES
 from bot.core.visit.probe import Gather
 from bot.core.visit.scripts import read_script
-from bot.probes._text import STAT_LINES, require_tools
+from bot.probes._text import LIST_DESCRIPTORS, STAT_LINES, require_tools
 
 LARGE = 100
 """Descriptor tables above this size are always read, and so are the states of the sockets of a process with more than
@@ -23,6 +23,7 @@ SCRIPT = require_tools("awk", "grep", "find", "ls") + read_script(
     __name__,
     "count_sockets.sh",
     COUNT_SOCKETS=read_script(__name__, "count_sockets.awk"),
+    LIST_DESCRIPTORS=LIST_DESCRIPTORS,
     STAT_LINES=STAT_LINES,
     LARGE=LARGE,
     HUGE=HUGE,

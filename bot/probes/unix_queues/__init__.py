@@ -24,7 +24,7 @@ from bot.core.visit.probe import (
 )
 from bot.core.visit.scripts import read_script
 from bot.probes._server import PRINT_SERVER_CONFIG, Server, ServerConfigs, describe_server, split_server_configs
-from bot.probes._text import InNamespace, get_known_facts, require_evidence, require_tools
+from bot.probes._text import LIST_DESCRIPTORS, InNamespace, get_known_facts, require_evidence, require_tools
 from bot.probes.netns import get_namespaces, label_namespaces
 from bot.probes.units import UnitsFacts
 
@@ -123,6 +123,7 @@ PROBE = Probe(
     name="unix_queues",
     question="Are connections waiting at a listening unix socket?",
     script=require_tools("awk", "sleep")
+    + LIST_DESCRIPTORS
     + PRINT_SERVER_CONFIG
     + read_script(__name__, "watch.sh", MAX_OWNERS=MAX_OWNERS, MIN_WAITING=MIN_WAITING, LAST_SAMPLE=SAMPLES),
     parse=parse,

@@ -40,10 +40,9 @@ read_limit() { # namespace, pid, inode
 
 # Prints "INODE PID" with the lowest pid that holds each socket. systemd counts only if nothing else holds it.
 find_owners() { # inodes
-  ls -ln /proc/[0-9]*/fd /dev/null 2>/dev/null | awk -v inodes="$*" '
+  list_descriptors /proc/[0-9]*/fd | awk -v inodes="$*" '
     BEGIN { for (n = split(inodes, word); n; n--) wanted["socket:[" word[n] "]"] = word[n] }
-    /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); pid = part[3] + 0 }
-    $NF in wanted { inode = wanted[$NF]; if (owner[inode] <= 1 || (pid > 1 && pid < owner[inode])) owner[inode] = pid }
+    $3 in wanted { inode = wanted[$3]; if (owner[inode] <= 1 || ($1 > 1 && $1 < owner[inode])) owner[inode] = $1 + 0 }
     END { for (inode in owner) print inode, owner[inode] }'
 }
 
