@@ -13,6 +13,11 @@ _CONTAINER = re.compile(
 _UNIT = re.compile(
     r"^/(?:(?!user\.slice|machine\.slice|kubepods)[^/]{1,255}\.slice/){1,8}([^/]{1,255}\.service)(?=/|$)"
 )
+# The processes in these cgroups, and in a container's, may be allowed to create and name cgroups below them.
+_DELEGATED = re.compile(r"user|user\.slice|lxc|lxc\.payload.*|.*\.(?:service|scope)", re.DOTALL)
+# With the cgroupfs driver, these create the cgroups of containers below their own.
+_RUNTIME_UNIT = re.compile(r"(?:containerd|docker|crio|kubelet|k3s|k3s-agent|rke2-agent|rke2-server)\.service")
+_SHORT_ID = 12
 _RUNTIMES = {"cri-containerd": "containerd", "crio": "cri-o", "libpod": "podman"}
 _BY_PATH = ((":cri-containerd:", "containerd"), ("/docker/", "docker"), ("/kubepods", "kubernetes"), ("/ecs/", "ecs"))
 # Runtimes mount files over /etc/hostname and similar. The source path (field 4 of mountinfo) contains the container id.
@@ -28,7 +33,8 @@ _PREFERRED = ("", "name=systemd", "memory", "pids", "cpu")
 class Membership:
     """The container, pod and unit that a process belongs to. A value is empty when the paths do not show it.
 
-    `container` is the full id (64 hex digits). `pod` is the pod's uid with dashes, or 32 hex digits for a static pod.
+    `container` is the full id (64 hex digits), or only 12 digits if a user could have chosen it. `pod` is the pod's uid
+    with dashes, or 32 hex digits for a static pod.
     """
 
     container: str = ""
@@ -62,7 +68,7 @@ def parse_mountinfo(lines: Iterable[str]) -> Membership:
             container, pod = container or found[2] or "", pod or found[3] or ""
             runtime = runtime or next((name for part, name in _MOUNTED_BY if found[2] and part in found[1]), "")
     # CRI-O and podman share their storage; a pod of the kubelet is CRI-O's
-    return Membership(container, "cri-o" if pod and runtime == "podman" else runtime, pod)
+    return Membership(container[:_SHORT_ID], "cri-o" if pod and runtime == "podman" else runtime, pod)
 
 
 def _sort_paths(lines: Iterable[str]) -> list[str]:
@@ -77,10 +83,28 @@ def _sort_paths(lines: Iterable[str]) -> list[str]:
 
 
 def _parse_path(path: str) -> Membership:
+    managed, delegated = _split_at_delegation(path)
+    found = _parse_managed_path(managed)
+    if found != Membership():
+        return found
+    # This may be a rootless container, or an imitation. A short id is a label, and matches no container of a pod.
+    inner = _parse_managed_path(delegated)
+    return Membership(inner.container[:_SHORT_ID], inner.runtime)
+
+
+def _split_at_delegation(path: str) -> tuple[str, str]:
+    """Split a path into the part that the host's managers named, and the rest, which its processes may have named."""
+    names = path.split("/")
+    for count, name in enumerate(names, 1):
+        if _CONTAINER.search(name) or (_DELEGATED.fullmatch(name) and not _RUNTIME_UNIT.fullmatch(name)):
+            return "/".join(names[:count]), "/".join(["", *names[count:]])
+    return path, ""
+
+
+def _parse_managed_path(path: str) -> Membership:
     pod = _POD.search(path)
     unit = _UNIT.match(path)
-    # with nested containers, the innermost one is that of the process
-    container = next(reversed(list(_CONTAINER.finditer(path))), None)
+    container = _CONTAINER.search(path)
     runtime = ""
     if container is not None:
         named = container[1] or ""

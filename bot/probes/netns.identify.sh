@@ -22,7 +22,10 @@ done
 # Mounts are slow to list, and are only needed for a container whose cgroup does not identify it.
 # shellcheck disable=SC2013,SC2086 # split into words on purpose
 [ -z "$groups" ] || for group in $(grep -sLE 'pod[0-9a-f]{8}[-_]|(/|docker-|libpod-)[0-9a-f]{64}' $groups /dev/null); do
-  [ "$group" = /dev/null ] || files="$files ${group%cgroup}mountinfo"
+  [ "$group" != /dev/null ] || continue
+  # In a user namespace of their own, anybody can mount files that look like a runtime's.
+  { read -r own_users </proc/self/uid_map; read -r users <"${group%cgroup}uid_map"; } 2>/dev/null
+  [ "$users" != "$own_users" ] || files="$files ${group%cgroup}mountinfo"
 done
 for pid in $NETNS_UNREAD; do files="$files /proc/$pid/stat"; done
 etc='[/-](containers|sandboxes)/[0-9a-f]{64}/[^ ]* /etc/(host|resolv)|/pods/[0-9a-f-]{36}/etc-hosts /etc/hosts'

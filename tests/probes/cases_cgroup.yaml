@@ -77,3 +77,12 @@
   lines: []
 - about: garbage
   lines: ["\x1b[31m", ":::", "0:", "a:b:c:d"]
+- about: a service that names a cgroup like a container is still that service
+  lines: ["0::/system.slice/app.service/docker-ba7b10d15d16e10e3de7a2dcd408a3d971169ae303f46cfad4c5453c6326fee2.scope"]
+  unit: app.service
+- about: a rootless container has a short id, because its user chose it
+  lines: ["0::/user.slice/user-1000.slice/user@1000.service/user.slice/libpod-af097fa761cd92daf9ac2e18b6d59959b1212e12621a0951223f9f55d99b452c.scope"]
+  container: af097fa761cd
+  runtime: podman
+- about: a system container cannot claim a pod of the host
+  lines: ["0::/lxc.payload.first/kubepods/poda36d0c1d-0b26-4451-8d80-9c195e004afa"]

@@ -30,9 +30,12 @@ def test_a_hostile_path_is_read_in_one_pass() -> None:
 
 ID, POD = "6548c686" * 8, "121157b5-c67d-4c3e-9052-cb27bbb711fb"
 MOUNTS = {
-    "docker": (f"/var/lib/docker/containers/{ID}/hostname /etc/hostname", Membership(ID, "docker")),
-    "podman": (f"/containers/overlay-containers/{ID}/userdata/hosts /etc/hosts", Membership(ID, "podman")),
-    "containerd": (f"/x/io.containerd.grpc.v1.cri/sandboxes/{ID}/hostname /etc/hostname", Membership(ID, "containerd")),
+    "docker": (f"/var/lib/docker/containers/{ID}/hostname /etc/hostname", Membership(ID[:12], "docker")),
+    "podman": (f"/containers/overlay-containers/{ID}/userdata/hosts /etc/hosts", Membership(ID[:12], "podman")),
+    "containerd": (
+        f"/x/io.containerd.grpc.v1.cri/sandboxes/{ID}/hostname /etc/hostname",
+        Membership(ID[:12], "containerd"),
+    ),
     "a pod": (f"/var/lib/kubelet/pods/{POD}/etc-hosts /etc/hosts", Membership(pod=POD)),
     "a volume of some pod, on the host": (f"/ /var/lib/kubelet/pods/{POD}/volumes/x", Membership()),
 }
@@ -40,7 +43,7 @@ MOUNTS = {
 
 def test_a_container_of_the_kubelet_in_podman_s_storage_is_cri_o_s() -> None:
     lines = [f"600 590 8:1 {MOUNTS[name][0]} rw,relatime - ext4 /dev/sda1 rw" for name in ("podman", "a pod")]
-    assert parse_mountinfo(lines) == parse_mountinfo(lines[::-1]) == Membership(ID, "cri-o", POD)
+    assert parse_mountinfo(lines) == parse_mountinfo(lines[::-1]) == Membership(ID[:12], "cri-o", POD)
 
 
 @pytest.mark.parametrize(("line", "expected"), MOUNTS.values(), ids=MOUNTS.keys())
