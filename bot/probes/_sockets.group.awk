@@ -13,12 +13,13 @@ function add(kind, seconds, idle,   key) {
   if (idle < least_idle[key]) least_idle[key] = idle
   if (pid) owner[key] = pid
 }
-function look(   tries, rto, first, k, stalled) {
-  $0 = row; pid = match($0, /",pid=[0-9]+,fd=[0-9]+[)][)]/) ? substr($0, RSTART + 6) + 0 : 0
+function look(   tries, rto, first, k, stalled, n, holders) {
+  $0 = row; pid = field("owner")
   if ($1 == "LISTEN") {
     listens[port($4)] = 1; if (listeners++ < 200) print "listener", address($4), port($4)
-    if ($2 > 0) for (rest = $0; match(rest, /",pid=[0-9]+,/); rest = substr(rest, RSTART + RLENGTH))
-      if (acceptors++ < 300) print "acceptor", port($4), substr(rest, RSTART + 6) + 0
+    if (name_owners && pid) print "owner", pid
+    if ($2 > 0 && match($0, / holders:[0-9,]+/)) n = split(substr($0, RSTART + 9, RLENGTH - 9), holders, ",")
+    for (k = 1; k <= n; k++) if (acceptors++ < 300) print "acceptor", port($4), holders[k]
     return
   }
   inbound = port($4) in listens; tries = 0
@@ -74,7 +75,7 @@ function transfer(limit, bytes, window) {
   printf "transfer %s %d %s %d %s %d %.0f %.0f %.1f %d %d\n", limit, inbound, address($5), port($5), address($4), port($4), \
     bytes, window, field("rtt"), / wscale:/, pid
 }
-# A row continues on a second line, and after a line break in a process name, which is too short to look like a row.
+# A row continues on a second line.
 !/^[A-Z][A-Z][A-Z][A-Z0-9-][A-Z0-9-]+ +[0-9]+ +[0-9]+ +[^ ]+:[0-9]+ +[^ ]+:[0-9*]/ { row = row " " $0; next }
 { line = $0; if (row != "") look(); row = line }
 END {

@@ -11,7 +11,10 @@ from bot.core.visit.scripts import read_script
 from bot.probes._flow import require_address
 from bot.probes._text import parse_number
 
-GROUP_SOCKETS = read_script(__name__, "_sockets.group.awk")
+REMOVE_NAMES = read_script(__name__, "_sockets.remove_names.awk")
+"""The beginning of an awk program for `ss -e` or `ss -ep`. After it, no process or cgroup name can imitate a field."""
+
+GROUP_SOCKETS = REMOVE_NAMES + read_script(__name__, "_sockets.group.awk")
 """An awk program for the output of `ss -tanoie`. It prints a `group` line for each :class:`SocketGroup`."""
 
 _INTERNAL = [

@@ -18,8 +18,9 @@ function units_way(   places, came, n, path, k, line, look) { # returns the conn
   say("way connection " came); say("way netns " ENVIRON["NETNS_SELF"])
   return came
 }
-function units_connection(line,   at) {
+function units_connection(line,   at) { # the fields become arguments of ip and ss
   if (!(at = index(line, "SSH_CONNECTION="))) return ""
   line = substr(line, at + 15)
-  return match(line, /^[^ ]+ [0-9]+ [^ ]+ [0-9]+/) ? substr(line, 1, RLENGTH) : ""
+  if (!match(line, /^[0-9A-Fa-f.:]+(%[^ ]+)? [0-9]+ [0-9A-Fa-f.:]+(%[^ ]+)? [0-9]+/)) return ""
+  return substr(line, 1, RLENGTH)
 }

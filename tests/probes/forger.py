@@ -47,6 +47,10 @@ def crowded_listener(port):
 def open_named(path):
     os.makedirs(os.path.dirname(path), exist_ok=True)
     return open(path, "w")
+def join_cgroup(path):
+    os.makedirs(path)
+    with open(f"{path}/cgroup.procs", "w") as members:
+        members.write("0")
 def inode(one):
     return os.fstat(one.fileno()).st_ino
 run("ip", "link", "set", "lo", "up")

@@ -33,7 +33,7 @@
   input: "<N> /proc/8/net/dev\n<N> /proc/9/net/dev"
   output: "NETNS_TOTAL=1 NETNS_UNREAD='' NETNS_CLOSED='8 9 '\nNETNS_NAMELESS='<N> '\nNETNS='<N> 8 2\n'"
 - {program: 'print "systemd"', input: systemd <N>, output: systemd <N>}
-- {program: '"/cgroup"; $0', input: "LISTEN <N> <N> users:((pid=7,fd=3))", output: /proc/7/cgroup}
+- {program: '$2 in listens', input: "LISTEN <N> <N> ino:<N>\n/proc/7/fd socket:[<N>]", output: /proc/7/cgroup}
 - {program: 'system\.slice', separator: /, input: "0::/system.slice/a@<N>.service", output: a@<N>.service}
 
 # Shared by probes
@@ -55,6 +55,8 @@
 - {program: '"PPid:"', input: "VmSize: <N> kB\nPPid: 7", output: "7"}
 - {program: 'row = $2 " " $20', input: "/proc/7/stat:7 (a) S 1 7 7 0 -1 0 <N> 0 0 0 <N> 0 0 0 20 0 1 0 <N> 0", output: 7 1 <N>}
 - {program: 'print pid, name, target', input: "/proc/7/fd:\nl 1 0 0 64 Jan 1 00:00 3 -> socket:[<N>]", output: "7 3 socket:[<N>]"}
+- {program: '{ sub(/ +$/, ""); print }', input: "<N> 0 a b ino:<N> sk:1 cgroup:/a <-> rto:<N>", output: "<N> 0 a b ino:<N> sk:1 <-> rto:<N>"}
+- {program: 'sub(/.* holders:/', input: '<N> 0 a b users:(("x",pid=7,fd=3),("y",pid=8,fd=3)) ino:<N> sk:1', output: 7 8}
 - {program: 'units_above(pids) }', vars: {pids: <N>}, input: "", output: ""}
 - program: function transfer(
   input: |
@@ -152,7 +154,7 @@
   input: "now /proc/0/fd\nunwalked 0\nspare <N>"
   output: "unwalked 0\ndetached 0\ntuns 0\nlost 1\ntotal 0"
 - program: 'printf "holds'
-  input: "in <N>\nESTAB 0 0 a b users:((\"x\",pid=7,fd=3)) ino:<N>\n skmem:(r<N>,rb9,t0,tb9,f0,w0,d<N>)\nESTAB 0 0 a b\n skmem:(r0,w<N>)"
+  input: "in <N>\nESTAB 0 0 a b users:((\"x\",pid=7,fd=3)) ino:<N> sk:1\n skmem:(r<N>,rb9,t0,tb9,f0,w0,d<N>)\nESTAB 0 0 a b\n skmem:(r0,w<N>)"
   output: "holds <N> 7 1 <N> <N> 0 0\nholds <N> 0 1 <N> 0 <N> 0"
   rounded: true
 - program: 'print "row", id'

@@ -1,10 +1,15 @@
 """The name of a file, process, socket or interface cannot add a row to a probe's output, or make it unknown."""
 
+import os
 import shutil
-from collections.abc import Sequence
+import subprocess
+import tempfile
+from collections.abc import Iterator, Sequence
+from pathlib import Path
 
 import pytest
 
+from bot.probes._sockets import GROUP_SOCKETS
 from tests.probes.forger import visit
 from tests.probes.test_live import SHELLS, pytestmark  # noqa: F401 - skips these tests, too
 
@@ -80,3 +85,100 @@ def test_programs_with_odd_names_and_paths_are_listed(shell) -> None:
     assert names >= {"a-name-of-more-than-15-bytes", "another-name-of-more-than-15"}
     assert {name[:7] for name in names} >= {"a Limit", "b Max x"}
     assert any(name.startswith("c") and ") S 1" in name for name in names)
+
+
+@pytest.fixture
+def cgroup() -> Iterator[Path]:
+    """A new cgroup in the v2 hierarchy, below which a scene may create others."""
+    mounts = (Path("/sys/fs/cgroup"), Path("/sys/fs/cgroup/unified"))
+    top = next((path for path in mounts if os.access(path / "cgroup.controllers", os.F_OK)), None)
+    if top is None or not os.access(top, os.W_OK):
+        pytest.skip("needs a writable cgroup v2 hierarchy")
+    group = Path(tempfile.mkdtemp(prefix="netdiag-test-", dir=top))
+    group.chmod(0o755)
+    yield group
+    for folder, _, _ in os.walk(group, topdown=False):
+        os.rmdir(folder)
+
+
+def with_cgroup(group: Path, scene: str) -> str:
+    return f"CGROUP = {str(group)!r}\n{scene}"
+
+
+NAMES_LIKE_FIELDS = r"""
+def serve():
+    join_cgroup(CGROUP + '/a ino:0 ",pid=1,fd=3)) owner:1 lastsnd:99000 <-> skmem:(r0,d777)\t')
+    rename('\n",pid=1,')
+    held = crowded_listener(8001)
+    return held + [held[0].accept()[0]]
+made["server"] = start(serve)
+made["rows"] = subprocess.check_output(["ss", "-tanoiep"], text=True)
+"""
+
+
+def test_a_cgroup_name_does_not_change_the_numbers_of_a_listener(shell, cgroup: Path) -> None:
+    seen = visit(with_cgroup(cgroup, NAMES_LIKE_FIELDS), ["listen_queues", "programs"], shell)
+    (listener,) = seen.facts["listen_queues"].listeners
+    assert (listener.recv_q, listener.drops) == (19, 0)
+    assert seen.made["server"] in [program.pid for program in seen.facts["programs"].running]
+
+
+@pytest.mark.parametrize("awk", [["mawk"], ["gawk"], ["busybox", "awk"]], ids=" ".join)
+def test_process_and_cgroup_names_do_not_change_the_owner_of_a_connection(awk: list[str], cgroup: Path) -> None:
+    if not shutil.which(awk[0]):
+        pytest.skip(f"needs {awk[0]}")
+    made = visit(with_cgroup(cgroup, NAMES_LIKE_FIELDS), ["identity"]).made
+    argv = [*awk, "-v", "count_served=1", GROUP_SOCKETS]
+    rows = subprocess.run(argv, input=made["rows"], capture_output=True, text=True, check=True).stdout.splitlines()
+    assert [row for row in rows if row.startswith(("acceptor", "served"))] == [
+        f"acceptor 8001 {made['server']}",
+        "served 1",
+    ]
+
+
+VICTIM, OWN = "ab" * 32, "cd" * 32
+POD = "kubepods.slice/kubepods-pod121157b5_c67d_4c3e_9052_cb27bbb711fb.slice"
+IMITATED_POD = f"""
+run("mount", "-t", "tmpfs", "none", "/var/log")
+open_named("/var/log/containers/db-0_shop_postgres-{VICTIM}.log")
+def serve():
+    imitate()
+    own_network()
+    return crowded_listener(8001)
+made["server"] = start(serve)
+"""
+
+
+def owners_of_server(scene: str) -> set[tuple[str, str]]:
+    seen = visit(scene + IMITATED_POD, ["socket_fds"])
+    spaces = [space for space in seen.facts["netns"].namespaces.values() if not space.host]
+    (process,) = seen.facts["socket_fds"].processes
+    return {(one.pod, one.container) for one in (process, *spaces)}
+
+
+@pytest.mark.parametrize(
+    ("parent", "owner"),
+    [
+        ("", ("shop/db-0", "postgres")),
+        ("user.slice/user-1000.slice/user@1000.service", ("", VICTIM[:12])),
+        (f"system.slice/docker-{OWN}.scope", ("", OWN[:12])),
+    ],
+    ids=["the real one", "below a user", "below a container"],
+)
+def test_a_delegated_cgroup_cannot_pose_as_a_pod(cgroup: Path, parent: str, owner: tuple[str, str]) -> None:
+    path = cgroup / parent / POD / f"cri-containerd-{VICTIM}.scope"
+    assert owners_of_server(f"def imitate(): join_cgroup({str(path)!r})\n") == {owner}
+
+
+MOUNTS_OF_A_USER = f"""
+def imitate():
+    assert libc.unshare(NEW_USER | NEW_MOUNTS) == 0
+    for file, text in ("setgroups", "deny"), ("uid_map", "0 0 1"), ("gid_map", "0 0 1"):
+        with open(f"/proc/self/{{file}}", "w") as mapping:
+            mapping.write(text)
+    run("mount", "--bind", open_named("/mnt/containers/{VICTIM}/hosts").name, "/etc/hosts")
+"""
+
+
+def test_mounts_in_a_user_namespace_cannot_pose_as_a_container() -> None:
+    assert owners_of_server(MOUNTS_OF_A_USER) == {("", "")}

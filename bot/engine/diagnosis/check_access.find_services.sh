@@ -2,11 +2,14 @@
 
 if [ -d /run/systemd/system ]; then
   systemctl --version | awk 'NR == 1 { print "systemd", $2 }'
-  files=$(ss -ltnp | awk '{ while (match($0, /pid=[0-9]+/)) {
-    print "/proc/" substr($0, RSTART + 4, RLENGTH - 4) "/cgroup"; $0 = substr($0, RSTART + RLENGTH) } }')
+  # Owners are found by inode, because a process name can imitate a pid in the output of `ss -p`.
+  files=$({ ss -ltne; find /proc/[0-9]*/fd -lname 'socket:*' -printf '%h %l\n'; } | awk '
+    $1 == "LISTEN" && match($0, / ino:[0-9]+/) { listens["socket:[" substr($0, RSTART + 5, RLENGTH - 5) "]"] }
+    $2 in listens { sub(/fd$/, "cgroup", $1); print $1 }')
+  # Only the first service in a path is a unit of the host. Its processes may have named the cgroups below it.
   # shellcheck disable=SC2086 # split into words on purpose
   units=$(cat $files </dev/null | awk -F/ '
-    /system\.slice\/.*\.service$/ && $NF !~ /^systemd-/ && !seen[$NF]++ { print $NF }')
+    /^[^\/]*\/system\.slice\/([^\/]*\.slice\/)*[^\/]*\.service$/ && $NF !~ /^systemd-/ && !seen[$NF]++ { print $NF }')
   for unit in $units; do
     [ "$(systemctl show -p CanReload -- "$unit")" != CanReload=no ] || printf 'no-reload %s\n' "$unit"
   done

@@ -18,11 +18,11 @@ print_processes() { # rows that end with a pid
 check_replies() { # rows; prints what is wrong with the route back to each client with half-open connections
   printf '%s\n' "$1" | awk '$2 == "half-open" && n++ < 8 { print $4, $6 }' | while read -r peer own; do
     route=$($enter ip -o route get "$peer" from "$own")
-    set -- $($enter ip -o addr show to "$own")
+    set -f; set -- $($enter ip -o addr show to "$own"); set +f
     # an address on lo or a dummy interface is meant to be answered through another one
     case ${2:-lo}:$route in lo:* | dummy* | kube-* | tunl0:* | *" dev $2 "*) ;; *) echo "diverted $peer" ;; esac
-    hop=$(echo "$route" |
-      awk '{ hop = $1; for (i = 1; i < NF; i++) if ($i == "via") hop = $(i + 1) }  END { print hop }')
+    hop=$(printf '%s\n' "$route" | # the name of the interface may be "via"
+      awk '{ hop = $1; for (i = 1; i < NF && $i != "dev"; i++) if ($i == "via") hop = $(i + 1) }  END { print hop }')
     case $($enter ip neigh show to "${hop:-$peer}") in *FAILED* | *INCOMPLETE*) echo "unresolved $peer" ;; esac
   done
 }
@@ -74,7 +74,7 @@ explain_closing() { # namespace, port; names the server that closes its connecti
   port=$2; place=$1; set -- $PLAN
   while [ "$1" != "$place" ]; do shift 3; done
   select_namespace "$1" "$2"; echo "in $place"
-  pid=$($enter ss -ltnp "sport = :$port" | sed -n 's/.*",pid=\([0-9]*\),fd=[0-9]*)) *$/\1/p' | head -n 1)
+  pid=$($enter ss -ltnpe "sport = :$port" | awk -v name_owners=1 "$GROUP_SOCKETS" | sed -n 's/^owner //p' | head -n 1)
   [ -z "$pid" ] || { echo "acceptor $port $pid"; print_processes "acceptor $pid"; read_own_log "$pid"; }
 }
 listen_for_errors() {

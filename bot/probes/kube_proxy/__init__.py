@@ -12,6 +12,7 @@ from bot.core.visit.probe import NONE, Cost, Gather, JoinedFacts, ParseError, Pa
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._flow import HEX_ADDRESS
+from bot.probes._sockets import REMOVE_NAMES
 from bot.probes._text import FIND_RULE_SAVERS, LIST_DESCRIPTORS, parse_number
 from bot.probes.kube_proxy.services import EmptyService, LocalEndpoint, parse_services
 
@@ -83,6 +84,7 @@ SCRIPT = (
         __name__,
         "read_node.sh",
         MAX_ROWS=MAX_ROWS,
+        REMOVE_NAMES=REMOVE_NAMES,
         HEX_ADDRESS=HEX_ADDRESS,
         LIST_SERVICES=read_script(__name__, "list_services.awk"),
     )

@@ -24,7 +24,7 @@ if [ -n "$proxy" ]; then
   {
     list_descriptors "/proc/$proxy/fd"
     [ -d "/proc/$proxy" ] && ss -tne state established '( sport != :10249 and sport != :10256 )' && echo read
-  } | awk '
+  } | awk "$REMOVE_NAMES"'
     NF == 3 { if ($3 ~ /^socket:/) own["ino:" substr($3, 9, length($3) - 9)]; next }
     match($0, /ino:[0-9]+/) && substr($0, RSTART, RLENGTH) in own && !/timer:\(on,[^,]*,([3-9]|[1-9][0-9])/ { open++ }
     $0 == "read" { print "connections", open + 0 }'

@@ -5,7 +5,7 @@ busy_servers() { # rows of ss; prints the pids that own the listeners with waiti
     $1 == "owner" { owner[$2] = $3 }
     /^[0-9]|^LISTEN/ { load = $1 == "LISTEN" ? $2 : $1 }
     match($0, / ino:[0-9]+/) { pid = owner[substr($0, RSTART + 5, RLENGTH - 5)] }
-    match($0, /,d[0-9]+\)/) { load += substr($0, RSTART + 2, RLENGTH - 3) }
+    sub(/.*skmem:\([^)]*,d/, "") { load += $0 }
     pid && load { busy[pid] += load; pid = load = 0 }
     END { for (pid in busy) printf "%.0f %s\n", busy[pid], pid }' | sort -rn |
     awk -v most="$MAX_SERVERS" 'NR <= most { print $2 }'

@@ -44,6 +44,7 @@ all=$(
     shift 3
   done
 ) || exit
+case $all in *" cgroup:"*) all=$(printf '%s\n' "$all" | awk "$REMOVE_NAMES"'{ sub(/ +$/, ""); print }') ;; esac
 printf '%s\n' "$all"
 [ "$SAMPLE" != "$LAST_SAMPLE" ] || for pid in $(busy_servers "$all"); do (print_server_config "$pid"); done
 [ "$SAMPLE" = 1 ] || exit 0

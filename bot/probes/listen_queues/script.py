@@ -3,6 +3,7 @@
 from bot.core.visit.probe import SAMPLES, Gather
 from bot.core.visit.scripts import read_script
 from bot.probes._server import PRINT_SERVER_CONFIG
+from bot.probes._sockets import REMOVE_NAMES
 from bot.probes._text import BARRED, require_tools
 
 MAX_IGNORED_CONNECTIONS = 12
@@ -38,7 +39,7 @@ GATHER = select_namespaces(MAX_IGNORED_CONNECTIONS)
 TABLES = read_script(__name__, "scan_tables.sh", HEAD_BYTES=HEAD)
 """Shell functions. `heads TABLE N…` sets $crowd to the tables in which at least N connections wait at one listener."""
 
-WAITS = read_script(__name__, "measure_waits.sh", MAX_OPEN_CONNECTIONS=MAX_OPEN_CONNECTIONS)
+WAITS = read_script(__name__, "measure_waits.sh", REMOVE_NAMES=REMOVE_NAMES, MAX_OPEN_CONNECTIONS=MAX_OPEN_CONNECTIONS)
 """Defines `waits`, which prints `waits PORT FIRST SECONDS ALL LEFT LONGEST`. FIRST clients were waiting SECONDS ago,
 and LEFT of them still are. ALL are waiting now, the oldest for LONGEST milliseconds."""
 

@@ -8,14 +8,12 @@ held=$(
     enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
     echo "in $1"; $enter ss -tanmpe || barred "$1" "$2" || exit
     shift 2
-  done | awk '
+  done | awk "$REMOVE_NAMES"'
     $1 == "in" { id = $2; next }
     $1 == "barred" { print; next }
-    broken != "" { $0 = broken $0; broken = "" }
-    /users:\(\(/ && !/,pid=[0-9]+,fd=/ { broken = $0 " "; next } # the process name contains a newline
     /^[A-Z]/ && $1 != "State" {
       state = $1; pid = 0; row = $0
-      if (sub(/^.*,pid=/, "", row)) pid = row + 0
+      if (sub(/^.* owner:/, "", row)) pid = row + 0
       else if (/ ino:[1-9]/) pid = -1 # the owner is not visible to this user
       key = id " " pid; sockets[key]++
       if (state == "CLOSE-WAIT") waiting[key]++
