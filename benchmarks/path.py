@@ -15,7 +15,7 @@ from benchmarks._figures import Result, Table, format_spread
 from benchmarks._namespace import missing_requirement
 from bot import actions, probes
 from bot.adapters.files.playbooks.load import load_playbooks
-from bot.core.hosts.host import Host, HostFailure
+from bot.core.hosts.host import Host, HostFailure, Inventory
 from bot.core.path.question import parse_question
 from bot.core.people import Actor
 from bot.core.report.request import RunProgress
@@ -85,7 +85,8 @@ async def _measure(rounds: int, say: ProgressPrinter) -> Result:
                 net.run(host, f"{NO_RESOLVER}\n{scripts.get(host, '')}")
             service = net.service()
             observer = replace(service.observer, shell=_SerialShell(service.observer.shell))
-            service = replace(service, playbooks=playbooks, observer=observer)
+            inventory = Inventory(hosts={name: Host(name=name, address=one) for name, one in ADDRESSES.items()})
+            service = replace(service, inventory=inventory, playbooks=playbooks, observer=observer)
             to = "10.96.0.1:80" if SERVICES in scripts.values() else "10.66.3.2:8080"
             # each command at the terminal starts without known addresses
             samples[fault] = [await _trace(replace(service, book=AddressBook()), to) for _ in range(rounds)]

@@ -21,6 +21,8 @@ GATE = "/usr/libexec/netdiag/gate"
 LIMITS = "/etc/netdiag/limits"
 REINSTALL = "run the installer from `netdiag gate script` on the host"
 _REFUSED = 77
+_MAX_INTERVAL = 3000
+"""The longest time between two samples that the gate accepts, in hundredths of a second."""
 
 
 def make_digest(text: str) -> str:
@@ -35,7 +37,8 @@ def name_probe_file(probe: Probe[Any]) -> str:
 def request_visit(probes: Sequence[Probe[Any]], *, nonce: str, window: float) -> str:
     parameters = (("with", *one) for one in list_parameters(probes).items())
     files = (("probe", name_probe_file(probe)) for probe in probes)
-    return join_records(("visit", nonce, str(sample_interval(window))), *parameters, *files)
+    interval = min(sample_interval(window), _MAX_INTERVAL)
+    return join_records(("visit", nonce, str(interval)), *parameters, *files)
 
 
 def request_script(name: str, *arguments: str) -> str:

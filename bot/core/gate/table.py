@@ -6,16 +6,16 @@ from collections.abc import Iterable
 from typing import Any
 
 from bot.core.change.action import Action
-from bot.core.change.command import ADDRESS, CONFIDENTIAL, HOLE, IDENTITY_CHECKS, NAME, NUMBER, Command
+from bot.core.change.command import ADDRESS, HOLE, IDENTITY_CHECKS, NAME, NUMBER, Command
 from bot.core.gate.requests import make_digest
 
-_IP = f"({ADDRESS})(%{NAME})?"
+_IP = f"({ADDRESS})(%[A-Za-z0-9_.@-]+)?"
 _HOST = f"({_IP}|[A-Za-z0-9_][A-Za-z0-9_.-]*)"
 _COUNT = "[1-9]|[12][0-9]|30"
 PARAMETERS = {
     "flow_to": _HOST,
     "flow_name": f"{_HOST}?",
-    "flow_known": f"-|({_IP}( |$))*",
+    "flow_known": f"-|({_HOST}( |$))*",  # earlier releases also send the name from the inventory
     "flow_card": f"({NAME})?",
     "flow_attempts": f"0|{_COUNT}",
     "flow_together": _COUNT,
@@ -27,7 +27,7 @@ PARAMETERS = {
     "capture_pids": f"(({NUMBER})( |$))+",
     "capture_legs": f"({_IP} {_IP} ({NUMBER})( |$))*",
     "capture_hops": f"({_IP}( |$))*",
-    "sysctl_path": f"(/proc/sys/net(/[A-Za-z0-9_-]+)+)?!{CONFIDENTIAL}",
+    "sysctl_path": "(/proc/sys/net(/[A-Za-z0-9_-]+)+)?!(secret|_key)$",
 }
 """The parameters that a visit may have. They are typed like the holes of a `Command`."""
 

@@ -97,6 +97,6 @@ def _check_end(end: str, inventory: Inventory) -> str:
     to = question.destination
     if question.port is None:
         return f'"{sanitize_text(end, 80)}" has no port; add one, as in db-1:5432'
-    if to in inventory.hosts or is_address(to) or "." in to:
+    if to in inventory.hosts or is_address(to) or ("." in to and "/" not in to):
         return ""
     return f'"{to}" is not in the inventory, and other names must be fully qualified{suggest_name(to, inventory.hosts)}'

@@ -1,10 +1,16 @@
 """Describes one connection as one host on its way sees it, and adds it to the probes that read about it."""
 
-from dataclasses import asdict, dataclass
+import re
+from collections.abc import Iterable
+from dataclasses import asdict, dataclass, replace
 from typing import Any
 
+from bot.core.change.command import NAME
 from bot.core.visit.probe import Probe
 from bot.core.visit.program import give_parameters
+
+MAX_KNOWN = 256
+"""A Kubernetes node can have the addresses of thousands of Services, which would not fit into a request to the gate."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +45,14 @@ class Flow:
     local: str = ""
 
 
+def join_known(addresses: Iterable[str], resolved: str) -> str:
+    """The value of `Flow.known`. If there are too many addresses, the one that the name resolved to is kept."""
+    kept = sorted(addresses, key=lambda address: (address != resolved, address))[:MAX_KNOWN]
+    return " ".join(sorted(kept)) or "-"
+
+
 def ask_about(probe: Probe[Any], flow: Flow) -> Probe[Any]:
     """The probe with this connection in the shell variables `$flow_to`, `$flow_port`, …"""
+    if not re.fullmatch(NAME, flow.card):  # a container names its own interfaces; the probe can find this one itself
+        flow = replace(flow, card="")
     return give_parameters(probe, **{f"flow_{name}": value for name, value in asdict(flow).items()})

@@ -7,6 +7,7 @@ from enum import StrEnum
 
 from bot.core.errors import RequestError
 from bot.core.hosts.cluster import OBJECT_NAME
+from bot.core.hosts.host import Host
 from bot.core.text import sanitize_text
 
 ATTEMPTS, MOST_ATTEMPTS = 6, 30
@@ -121,6 +122,11 @@ def _split_port(end: str) -> tuple[str, int | None]:
     if not port.isascii() or not port.isdecimal() or not 1 <= int(port) <= MAX_PORT:
         raise RequestError(f'"{sanitize_text(port, 20)}" is not a valid port: use a number from 1 to {MAX_PORT}')
     return name, int(port)
+
+
+def locate_host(host: Host) -> str:
+    """The address or name at which other hosts reach this one. Its `address` may be an alias that only ssh knows."""
+    return host.address if is_address(host.address) or _NAME.fullmatch(host.address) else host.name
 
 
 def is_address(text: str) -> bool:

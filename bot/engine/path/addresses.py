@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from bot.core.hosts.host import Host, HostFailure
+from bot.core.path.question import is_address
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import VisitResult
 from bot.engine.diagnosis.observe import Observer, visit_hosts
@@ -73,6 +74,16 @@ class OwnerSearch:
         # netdiag connects to this address over SSH, so its current owner answers
         if named := next((host for host in self.hosts.values() if host.address == address), None):
             return Spot(named.name), ""
+        found = await self._search(address, mac, here)
+        if found and found[0].pid:
+            # A container can be a host of the inventory too. If it is given by name, only its own answer shows that.
+            for name, facts in self.book.find_recent(self.clock.now()).items():
+                own = facts.namespaces.get(found[0].netns)
+                if name in self.hosts and own and not own.pid and address in own.addresses:
+                    return Spot(name), ""
+        return found
+
+    async def _search(self, address: str, mac: str, here: Spot) -> tuple[Spot, str] | None:
         if found := self.owners.of_next_hop(address, mac, here):
             return found
         recent = self.book.find_recent(self.clock.now())
@@ -101,7 +112,8 @@ class OwnerSearch:
         if name not in self._heard:  # there is no evidence that the address is wrong
             return {address}
         spaces = self._heard[name].namespaces.values()
-        return {self.hosts[name].address, *(one for space in spaces for one in space.addresses)}
+        listed = filter(is_address, [self.hosts[name].address])  # the inventory may give the host by name
+        return {*listed, *(one for space in spaces for one in space.addresses)}
 
     def list_nearest(self, address: str) -> Sequence[Host]:
         """All hosts, those with the most similar address first."""

@@ -13,7 +13,7 @@ from bot.core.hosts.host import Host, HostFailure
 from bot.core.path.answer import PathReport
 from bot.core.path.expected import PLAYBOOK, read_expected_paths
 from bot.core.path.expected_answers import add_answer, find_other_hosts
-from bot.core.path.question import PathQuestion
+from bot.core.path.question import PathQuestion, locate_host
 from bot.core.people import Actor
 from bot.core.report.measure import Measure
 from bot.core.report.report import Finding, HostReport
@@ -100,7 +100,7 @@ class ExpectedPaths:
 
     def _find_address(self, destination: str) -> str:
         named = self.service.inventory.hosts.get(destination)
-        return named.address if named else destination
+        return locate_host(named) if named else destination
 
     async def _add_usual_time(self, host: Host, path: ExpectedPath) -> ExpectedPath:
         """Add how long a connection usually takes, if this one may be slow."""

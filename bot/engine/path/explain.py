@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from bot.core.path.answer import PathHop
-from bot.core.path.flow import Flow
+from bot.core.path.flow import Flow, join_known
 from bot.core.path.verdict import FILTERED, REACHED, SLOW_MS, SYMPTOMS, find_cause, is_certain
 from bot.core.report.report import Role
 from bot.core.visit.probe import Unknown
@@ -218,4 +218,4 @@ async def _add_known_addresses(first: Step, search: OwnerSearch) -> Step:
     if not isinstance(first.route, FlowRouteFacts) or not first.route.name:
         return first
     known = await search.list_addresses(first.route.name, first.flow.to)
-    return replace(first, flow=replace(first.flow, known=" ".join(sorted(known)) or "-"))
+    return replace(first, flow=replace(first.flow, known=join_known(known, first.flow.to)))

@@ -10,7 +10,7 @@ from bot.core.hosts.host import Host, Inventory
 from bot.core.live_mapping import pin
 from bot.core.path.answer import HopState, PathReport, PathStatus
 from bot.core.path.flow import Flow
-from bot.core.path.question import MOST_ATTEMPTS, ObservedFlow, PathQuestion, is_address
+from bot.core.path.question import MOST_ATTEMPTS, ObservedFlow, PathQuestion, is_address, locate_host
 from bot.core.path.verdict import judge_path
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
@@ -161,7 +161,7 @@ class PathService:
         if question.inside:
             await search.ask([host])
             begin = _find_pod(host.name, question.inside, search.owners)
-        to = named.address if named else question.address or question.destination
+        to = locate_host(named) if named else question.address or question.destination
         # programs use the name, and it may lead elsewhere than the inventory says; DNS servers are used by address
         name = named.name if named and named != host and question.port != DNS_PORT else ""
         flow = Flow(to=to, port=question.port or 0, protocol=question.protocol, pid=begin.pid, name=name)

@@ -4,6 +4,8 @@ client 10.66.1.2 - 10.66.1.1 router 10.66.2.1 - 10.66.2.2 node 10.66.3.1 - 10.66
                              router 10.66.4.1 - 10.66.4.2 node     a second link that no route uses
 
 The servers are sockets of the test's own process: one that was opened in a namespace stays there.
+
+`Network.service` uses the recommended setup: each host has the gate, and the inventory gives it by name.
 """
 
 import asyncio
@@ -13,6 +15,7 @@ import secrets
 import signal
 import socket
 import subprocess
+import tempfile
 import time
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -25,6 +28,7 @@ from typing import cast
 
 from bot import actions, probes
 from bot.adapters.files.playbooks.load import read_playbook
+from bot.core.gate.requests import PROTOCOL, read_refusal
 from bot.core.hosts.host import Host, Inventory
 from bot.core.path.answer import PathReport
 from bot.core.path.question import parse_question
@@ -34,8 +38,11 @@ from bot.engine.diagnosis.observe import Observer
 from bot.engine.path.addresses import AddressBook
 from bot.engine.path.service import PathService
 from bot.engine.ports.hosts import ProgramOutput
+from tests.fakes.gate import GateHost
 
 ADDRESSES = {"client": "10.66.1.2", "router": "10.66.1.1", "node": "10.66.2.2", "server": "10.66.3.2"}
+HOSTS = {name: Host(name=name, address=name, gate=True) for name in ADDRESSES}
+"""The hosts as `netdiag init --gate` writes them."""
 WIRES = (
     ("client", "eth0", "router", "lan"),
     ("router", "wan", "node", "eth0"),
@@ -114,6 +121,7 @@ def wait_for_sleeper(pid: int) -> int:
 class Network:
     """The namespaces, and their shell: a program runs in the namespace of its host."""
 
+    gate: GateHost | None = None
     may_leave: bool = True
     pids: dict[str, int] = field(default_factory=dict)
     """A process in the namespaces of each host. Nothing is mounted where other programs of this machine see it."""
@@ -144,6 +152,13 @@ class Network:
             batch = "\n".join(["link set lo up", *given])
             strict = "for f in all default; do echo 0 >/proc/sys/net/ipv4/conf/$f/rp_filter; done"
             self.run(host, f"{strict}\nip -batch - <<END\n{batch}\nEND\n{ROUTES[host]}")
+
+    def add_names(self, directory: Path) -> None:
+        """Give each host an /etc/hosts of its own, with the names of all hosts."""
+        names = "".join(f"{address} {name}\n" for name, address in {"localhost": "127.0.0.1", **ADDRESSES}.items())
+        for host in ADDRESSES:
+            (directory / host).write_text(names)
+            self.run(host, f"mount --bind {directory / host} /etc/hosts")
 
     def run(self, host: str, script: str) -> str:
         """Run a script in a host's network, with the processes of this machine."""
@@ -215,8 +230,8 @@ class Network:
 
     def service(self, *unknown: str) -> PathService:
         """What `netdiag path` asks. Some hosts may be missing in the inventory."""
-        hosts = {name: Host(name=name, address=address) for name, address in ADDRESSES.items() if name not in unknown}
-        observer = Observer(NamespaceShell(self.pids), Clock(), probes.catalog())
+        hosts = {name: host for name, host in HOSTS.items() if name not in unknown}
+        observer = Observer(NamespaceShell(self.pids, self.gate), Clock(), probes.catalog())
         return PathService(Inventory(hosts=hosts), playbooks(), observer, Clock(), book=self.book)
 
     async def ask(
@@ -253,22 +268,35 @@ class NamespaceShell:
     """Runs programs in the namespaces. Each sees no process but its own."""
 
     pids: Mapping[str, int]
+    gate: GateHost | None = None
 
     async def run(
         self, host: Host, program: str, *, deadline: float, max_bytes: int, fresh: bool = False, silence: float = 0
     ) -> ProgramOutput:
         """Run a program as the SSH adapter would."""
-        words = ["nsenter", "-t", str(self.pids[host.name]), "-n", "-m", "-p", "sh"]
+        if not host.gated:
+            stdout, status = await self._start(host, ["sh"], program, deadline)
+        else:
+            assert self.gate
+            framed, _ = await self._start(host, self.gate.argv, f"f00d\t{PROTOCOL}\t{program}\n", deadline)
+            stdout, _, end = framed.removeprefix(b"bf00d\n").rpartition(b"\nef00d ")
+            status = int(end)
+            # netdiag would continue with the other hosts, and the test might pass in spite of the refusal
+            assert not read_refusal(stdout, status)
+        return ProgramOutput(stdout[:max_bytes], status, root=True, root_reason="", host_key="key")
+
+    async def _start(self, host: Host, argv: Sequence[str], stdin: str, deadline: float) -> tuple[bytes, int | None]:
+        words = ["nsenter", "-t", str(self.pids[host.name]), "-n", "-m", "-p", *argv]
         child = await asyncio.create_subprocess_exec(*words, stdin=-1, stdout=-1, stderr=-1, process_group=0)
         try:
             async with asyncio.timeout(deadline):
-                stdout, _ = await child.communicate(program.encode())
+                stdout, _ = await child.communicate(stdin.encode())
         except asyncio.CancelledError:  # a trace cancels samples that it does not need
             with suppress(ProcessLookupError):
                 os.killpg(child.pid, signal.SIGKILL)
             await child.communicate()
             raise
-        return ProgramOutput(stdout[:max_bytes], child.returncode, root=True, root_reason="", host_key="key")
+        return stdout, child.returncode
 
     async def close(self) -> None:
         """Nothing is open."""
@@ -277,9 +305,13 @@ class NamespaceShell:
 @asynccontextmanager
 async def network() -> AsyncIterator[Network]:
     """Build the network, with a server that answers, and take it down."""
-    here = Network()
+    directory = tempfile.TemporaryDirectory()
+    gate = GateHost(Path(directory.name))
+    gate.allow("allow read", "allow connect anywhere", "allow capture anywhere")
+    here = Network(gate)
     try:
         here.add_hosts()
+        here.add_names(gate.root)
         here.connect()
         await here.serve()
         yield here
@@ -290,3 +322,4 @@ async def network() -> AsyncIterator[Network]:
             keeper.wait()
         for child in here.children:
             await child.wait()
+        directory.cleanup()

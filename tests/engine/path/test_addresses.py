@@ -65,3 +65,11 @@ async def test_an_address_that_has_moved_is_found_again() -> None:
     book = AddressBook()
     assert await find(start({"web-996": "10.3.0.254"}), "10.3.0.254", book) == ("web-996", 16)
     assert await find(start({"web-995": "10.3.0.254"}), "10.3.0.254", book) == ("web-995", 17)
+
+
+async def test_the_name_by_which_the_inventory_gives_a_host_is_not_one_of_its_addresses() -> None:
+    fleet = start({})
+    search = OwnerSearch(FLEET, fleet, fleet.clock, AddressBook(), 64)
+    await search.ask([FLEET["web-1"]])
+    search.hosts = {"web-1": Host(name="web-1", address="web-1")}
+    assert await search.list_addresses("web-1", "10.9.9.9") == {"10.0.0.2"}

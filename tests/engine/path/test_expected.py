@@ -1,6 +1,7 @@
 """The paths that the inventory expects are tried by sweeps, and a broken one is told with its host and cause."""
 
 import os
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 from pathlib import Path
@@ -19,7 +20,7 @@ from bot.core.visit.probe import Reading
 from bot.core.visit.recording import Recording, replay_recording
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.ports.hosts import ProgramOutput, Shell
-from tests.engine.path.network import ADDRESSES, NamespaceShell, network
+from tests.engine.path.network import ADDRESSES, HOSTS, NamespaceShell, network
 from tests.fakes.fleet import Fleet
 
 PLAYBOOKS = Path(__file__).parents[3] / "playbooks"
@@ -32,10 +33,11 @@ SWEEP = Sweep(
     playbooks=("expected-paths",),
     tuning=FaultTuning(flap_changes=9),
 )
+BY_ADDRESS = {name: Host(name=name, address=address) for name, address in ADDRESSES.items()}
 REACH = [{"from": "client,router", "to": "server:8080"}]
 
 
-def watch(shell: Shell, reach: object) -> Fleet:
+def watch(shell: Shell, reach: object, hosts: Mapping[str, Host] = BY_ADDRESS) -> Fleet:
     """A bot that sweeps these hosts, and looks at nothing but their expected paths."""
     catalog, deeds = probes.catalog(), actions.catalog()
     books = {
@@ -43,7 +45,6 @@ def watch(shell: Shell, reach: object) -> Fleet:
         for name in ("expected-paths", "path")
     }
     fleet = Fleet(playbooks=books)
-    hosts = {name: Host(name=name, address=address) for name, address in ADDRESSES.items()}
     fleet.inventory = Inventory(hosts=hosts, expect={"reach": reach})
     fleet.sweeper = fleet.process(observer=Observer(shell, SystemClock(), catalog, 0.2))
     return fleet
@@ -58,7 +59,7 @@ async def sweep(fleet: Fleet) -> Digest:
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
 async def test_a_break_is_one_piece_of_news_with_its_host_and_cause_and_resolved_when_it_is_mended() -> None:
     async with network() as net:
-        fleet = watch(NamespaceShell(net.pids), REACH)
+        fleet = watch(NamespaceShell(net.pids, net.gate), REACH, HOSTS)
         net.run("node", "echo 0 >/proc/sys/net/ipv4/ip_forward")
         [broken] = (await sweep(fleet)).items
         net.run("node", "echo 1 >/proc/sys/net/ipv4/ip_forward")
