@@ -8,6 +8,7 @@ import gc
 import re
 import shlex
 import sys
+import traceback
 from collections.abc import Iterator, Sequence
 from contextvars import ContextVar
 from difflib import get_close_matches
@@ -164,3 +165,8 @@ def main() -> None:
         sys.exit(0)
     except KeyboardInterrupt:
         sys.exit(EXIT_INTERRUPTED)
+    except Exception:  # Python's own traceback would show the credentials in a library's message
+        from bot.cli import terminal  # noqa: PLC0415 - as above
+
+        terminal.print_note(traceback.format_exc().rstrip())
+        sys.exit(1)

@@ -3,14 +3,15 @@
 import logging
 import os
 import sys
+import traceback
 from collections.abc import MutableMapping
-from io import StringIO
 from typing import Any, TextIO
 
 import structlog
 from structlog.types import ExcInfo, Processor
 
 from bot.core.text import escape_lines, sanitize_text
+from bot.core.url_credentials import hide_credentials
 from bot.settings import Settings
 
 _MAX_LENGTH = 2000
@@ -40,7 +41,7 @@ def configure_logging(settings: Settings) -> None:
     last: list[Processor] = (
         [structlog.dev.ConsoleRenderer(colors=colour, exception_formatter=_write_traceback)]
         if people
-        else [structlog.processors.format_exc_info, structlog.processors.JSONRenderer()]
+        else [structlog.processors.ExceptionRenderer(_format_traceback), structlog.processors.JSONRenderer()]
     )
     handler = logging.StreamHandler(sys.stderr)
     handler.setFormatter(
@@ -58,13 +59,24 @@ def configure_logging(settings: Settings) -> None:
 
 def _write_traceback(out: TextIO, exception: ExcInfo) -> None:
     """Write a traceback indented, so that an exception's message cannot pass for another log line."""
-    plain = StringIO()
-    structlog.dev.plain_traceback(plain, exception)
-    out.write(escape_lines(plain.getvalue()).replace("\n", "\n  "))
+    out.write(escape_lines(f"\n{_format_traceback(exception)}").replace("\n", "\n  "))
+
+
+def _format_traceback(exc_info: ExcInfo) -> str:
+    return hide_credentials("".join(traceback.format_exception(*exc_info)).removesuffix("\n"))
 
 
 def _neutralise_event(_logger: Any, _method: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
     for key, value in event.items():
         if isinstance(value, str):
             event[key] = sanitize_text(value, _MAX_LENGTH)
+        elif key != "exc_info" and not key.startswith("_"):  # those are for the processors, and are not printed
+            event[key] = _hide_in_value(value)
     return event
+
+
+def _hide_in_value(value: object) -> object:
+    """The value itself, unless the `repr` that the log would print for it contains credentials."""
+    shown = repr(value)
+    hidden = hide_credentials(shown)
+    return value if hidden == shown else hidden

@@ -26,7 +26,8 @@ from rich.text import Span, Text
 
 from bot.core.errors import ConfigError
 from bot.core.report.report import Severity, Status
-from bot.core.text import escape_json, escape_lines, sanitize_text
+from bot.core.text import escape_json, escape_line, escape_lines, sanitize_text
+from bot.core.url_credentials import hide_credentials
 
 WIDTH_WHEN_PIPED = 10_000
 """Wider than any line, so that nothing is wrapped."""
@@ -49,7 +50,7 @@ class PlainConsole(Console):
     """A console that prints strings literally and escapes control characters. Only `Text` objects have styles."""
 
     def render_str(self, text: str, **how: Any) -> Text:
-        return super().render_str(escape_lines(text), **how | {"markup": False, "emoji": False})
+        return super().render_str(_make_safe(text), **how | {"markup": False, "emoji": False})
 
     def render(self, renderable: RenderableType, options: ConsoleOptions | None = None) -> Iterator[Segment]:
         """Render with control characters escaped and trailing spaces removed."""
@@ -61,6 +62,10 @@ class PlainConsole(Console):
     def status(self, status: RenderableType, **how: Any) -> Spinner:
         slow = {"refresh_per_second": REFRESHES_PER_SECOND} | how
         return super().status(self.render_str(status) if isinstance(status, str) else status, **slow)
+
+
+def _make_safe(text: str) -> str:
+    return escape_lines(hide_credentials(text))
 
 
 def _escape_segment(segment: Segment) -> Segment:
@@ -197,7 +202,7 @@ def indent_lines(item: RenderableType, level: int = 1) -> Padding:
 
 def command_line(command: str, indent: int) -> Text:
     """A command on a line of its own. It is never wrapped or cut, so that it can be copied."""
-    return Text(f"{' ' * indent}{sanitize_text(command, 4_000)}", no_wrap=True, overflow="ignore")
+    return Text(f"{' ' * indent}{escape_line(command, 4_000)}", no_wrap=True, overflow="ignore")
 
 
 def create_table(*headings: str) -> Table:
@@ -208,11 +213,11 @@ def create_table(*headings: str) -> Table:
 
 
 def print_line(text: str) -> None:
-    sys.stdout.write(f"{escape_lines(text).replace(chr(10), ' ')}\n")
+    sys.stdout.write(f"{_make_safe(text).replace(chr(10), ' ')}\n")
 
 
 def print_error(text: str) -> None:
-    sys.stderr.write(f"netdiag: {escape_lines(text)}\n")
+    sys.stderr.write(f"netdiag: {_make_safe(text)}\n")
 
 
 def warn_unlogged(why: str) -> None:
@@ -222,7 +227,7 @@ def warn_unlogged(why: str) -> None:
 
 
 def print_note(text: str) -> None:
-    sys.stderr.write(f"{escape_lines(text)}\n")
+    sys.stderr.write(f"{_make_safe(text)}\n")
 
 
 def print_json(value: object, *, ensure_ascii: bool = True) -> None:

@@ -5,9 +5,11 @@ from dataclasses import dataclass
 from difflib import get_close_matches
 from typing import Self
 
+from bot.core.url_credentials import hide_credentials
+
 
 class NetdiagError(Exception):
-    """An error that the user can fix. The message gives the location, problem and remedy, and is shown verbatim."""
+    """An error that the user can fix. The message gives the location, problem and remedy, and hides credentials."""
 
     parts: tuple[str, str] | None = None
     """The problem and the remedy, for output that shows them separately."""
@@ -15,7 +17,7 @@ class NetdiagError(Exception):
     @property
     def lines(self) -> tuple[str, ...]:
         """The individual errors, one per argument: a file can have several."""
-        return tuple(map(str, self.args))
+        return tuple(hide_credentials(str(line)) for line in self.args)
 
     def __str__(self) -> str:
         return "\n".join(self.lines)
@@ -23,7 +25,7 @@ class NetdiagError(Exception):
     @classmethod
     def with_remedy(cls, problem: str, remedy: str, separator: str = "; ") -> Self:
         error = cls(f"{problem}{separator}{remedy}")
-        error.parts = problem, remedy
+        error.parts = hide_credentials(problem), hide_credentials(remedy)
         return error
 
 

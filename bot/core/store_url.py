@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from urllib.parse import parse_qsl, unquote
 
 from bot.core.errors import ConfigError
+from bot.core.url_credentials import hide_credentials
 
 # The password is the shortest one after which the rest parses, so it may contain an unescaped "@", ":" or "/".
 _URL = re.compile(
@@ -52,13 +53,9 @@ def parse_store_url(url: str) -> StoreUrl:
 
 
 def redact_url(url: str) -> str:
-    """The URL with every password replaced by `***`. A value that cannot be parsed is not shown at all."""
+    """The URL without its credentials. A value that cannot be parsed is not shown at all."""
     if is_sqlite_file(url):
         return url
-    found = _URL.fullmatch(url.strip())
-    if found is None:
+    if _URL.fullmatch(url.strip()) is None:
         return "(hidden: not a database URL)"
-    login = "" if found["user"] is None else f"{found['user']}{':***' if found['password'] else ''}@"
-    # An unescaped "&" may be part of a password, so everything after one is hidden too.
-    query = re.sub(r"(?i)(password|passwd|pwd)=.*", r"\1=***", unquote(found["query"] or ""), flags=re.DOTALL)
-    return f"{found['scheme']}://{login}{found['place']}{'?' if query else ''}{query}"
+    return hide_credentials(re.sub(r"\s", "%20", url.strip()))  # in other text, a space ends a URL

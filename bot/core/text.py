@@ -3,7 +3,8 @@ r"""Makes untrusted text from hosts, files and users safe to display.
 Such text is never markup. Terminal control, bidirectional and invisible characters are shown as escapes, such as
 `\x1b` or `\u202e`.
 
-- `sanitize_text` returns one line of limited length. Apply it wherever text enters a displayed value.
+- `sanitize_text` returns one line of limited length, without the credentials of URLs. Apply it wherever text enters a
+  displayed value. `escape_line` keeps the credentials, for a command that must be shown exactly as it will run.
 - `escape_lines` keeps the full text and its line breaks, and `escape_json` preserves a JSON document's meaning.
 - `keep_one_line_per_break` is applied to what a host prints, before a parser sees it.
 
@@ -15,6 +16,8 @@ import re
 import unicodedata
 from collections.abc import Sequence
 
+from bot.core.url_credentials import MAX_CREDENTIALS, hide_credentials
+
 _DANGEROUS = frozenset({"Cc", "Cf", "Cs", "Co", "Cn", "Zl", "Zp"})
 _OTHER_THAN_ASCII_AND_BREAKS = re.compile(r"[^\x20-\x7e\n]")
 _FALSE_BREAKS = re.compile("\r(?!\n)|[\x0b\x0c\x1c-\x1f\x85\xa0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]")
@@ -25,6 +28,12 @@ _ASCII_BREAKS = "\r\x0b\x0c\x1c\x1d\x1e\x1f"
 
 
 def sanitize_text(text: str, limit: int = 200) -> str:
+    """Hide the credentials of URLs, and then apply `escape_line`, which could cut a URL in the middle of them."""
+    searched = limit * 4 + 2 * MAX_CREDENTIALS
+    return escape_line(hide_credentials(text[:searched]), limit)
+
+
+def escape_line(text: str, limit: int) -> str:
     """Reduce text to one safe line. Control, bidi, zero-width and unassigned characters become `\\xNN` or `\\uNNNN`.
 
     Line breaks and tabs become spaces. Text longer than `limit` characters ends in `…`.

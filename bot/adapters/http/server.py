@@ -21,6 +21,7 @@ from aiohttp.web_protocol import RequestHandler
 
 from bot.core.alert.alert import MAX_BYTES
 from bot.core.errors import ConfigError, Unavailable
+from bot.core.url_credentials import hide_credentials
 from bot.engine.metrics.port import Meter
 
 CONNECTIONS = 64
@@ -45,7 +46,7 @@ class Reply:
 
     @staticmethod
     def refusal(status: int, said: str, **headers: str) -> "Reply":
-        body = json.dumps({"error": said}) + "\n"
+        body = json.dumps({"error": hide_credentials(said)}) + "\n"
         return Reply(status, body, "application/json", {k.replace("_", "-"): v for k, v in headers.items()}, said)
 
 

@@ -6,6 +6,7 @@ from bot.cli import cli, terminal
 from bot.cli.options import Format, FormatOption, InventoryOption, PlaybooksOption, StateOption, command_settings
 from bot.core.store_url import redact_url
 from bot.core.text import sanitize_text
+from bot.core.url_credentials import hide_credentials
 from bot.settings import SECRETS, Settings
 
 
@@ -41,4 +42,4 @@ def _format_value(chosen: Settings, key: str) -> str:
         return "none"
     if key in SECRETS:
         return "set"
-    return redact_url(value) if key == "store" else str(value)
+    return redact_url(value) if key == "store" else hide_credentials(str(value))

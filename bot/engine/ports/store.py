@@ -16,6 +16,7 @@ from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import Pause
 from bot.core.trends.config_changes import ConfigChange
 from bot.core.trends.history import Baseline, KernelSetting, Point
+from bot.core.url_credentials import hide_credentials
 
 Decide = Callable[[ChangeRecord], Decision]
 Admit = Callable[[Sequence[ChangeRecord]], Admission]
@@ -82,6 +83,9 @@ class Journal(Protocol):
 
 class JournalDown(Exception):
     """The store cannot be written. No change may start."""
+
+    def __str__(self) -> str:
+        return hide_credentials(super().__str__())
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,0 +1,62 @@
+"""Removes the credentials of URLs and HTTP requests from text.
+
+Libraries and programs quote URLs in their errors, so `hide_credentials` is applied where text leaves netdiag: in its
+errors, in `sanitize_text`, in the log and in the terminal. Where a URL is ambiguous, it hides too much.
+"""
+
+import re
+
+HIDDEN = "***"
+MAX_CREDENTIALS = 1_024
+"""The longest user name or password that is recognized. The limit keeps the search linear in the length of the text."""
+
+_LIMIT = f"{{0,{MAX_CREDENTIALS}}}"
+_NO_OTHER_URL = r"(?!://)"
+# People do not percent-encode passwords, so one may contain any character, and ends at the last "@".
+_LOGIN = re.compile(
+    rf"""
+    (?P<scheme>\b[a-z][\w+.-]{{0,31}})://
+    (?P<login>
+        [^\s/:\[]{_LIMIT}+ :(?!//) (?:{_NO_OTHER_URL}\S){_LIMIT}
+      | [^\s/:\[]{_LIMIT}+ :(?!//) (?![0-9]{{1,5}}\b) (?:{_NO_OTHER_URL}[^\n@]){_LIMIT} (?<!\s)  # not a port
+      | [^\s/]{_LIMIT}
+    )@
+    """,
+    re.IGNORECASE | re.VERBOSE,
+)
+_PROXY_WITHOUT_SCHEME = re.compile(
+    rf"(?<![^\s'\"(=])(?://)?[\w.%-]{_LIMIT}+:(?!//)\S{_LIMIT}@(?=[\w.-]+:[0-9]{{1,5}}\b)"
+)
+_NAMES_AN_ACCOUNT = re.compile(r"postgres|ssh", re.IGNORECASE)
+"""Schemes whose user name helps to find a mistake. In all others it may be a token."""
+
+# An unescaped "&" may be part of a password, so the rest of the query is hidden too.
+_SECRET_PARAMETER = re.compile(
+    r"([?&][\w.-]{0,32}(?:password|passwd|pwd|secret|token|ticket|key|signature|sig)=)\S*[^\s'\"),;:]", re.IGNORECASE
+)
+_SLACK_WEBHOOK = re.compile(r"(://hooks\.slack(?:-gov)?\.com/\w+/)[\w/-]+")
+_AUTHORIZATION = re.compile(r"(authorization['\"]?[:,=] ?b?['\"]?(?:basic|bearer|token) )[^\s'\"]+", re.IGNORECASE)
+_BASIC_AUTH = re.compile(rf"(BasicAuth\()login=.{_LIMIT}?(?=, encoding=)")
+"""How aiohttp prints the login that it took from a URL."""
+
+
+def hide_credentials(text: str) -> str:
+    """The text with `***` for each login in a URL, secret query parameter, Slack webhook and Authorization header."""
+    if "://" in text:  # first, because an "@" in a parameter would pass for the end of a login
+        text = _SECRET_PARAMETER.sub(rf"\1{HIDDEN}", text)
+        text = _SLACK_WEBHOOK.sub(rf"\1{HIDDEN}", text)
+    if "@" in text:
+        text = _LOGIN.sub(_hide_login, text)
+        text = _PROXY_WITHOUT_SCHEME.sub(f"{HIDDEN}@", text)
+    if "auth" in text.lower():
+        text = _AUTHORIZATION.sub(rf"\1{HIDDEN}", text)
+        text = _BASIC_AUTH.sub(rf"\1{HIDDEN}", text)
+    return text
+
+
+def _hide_login(found: re.Match[str]) -> str:
+    scheme = found["scheme"]
+    if not _NAMES_AN_ACCOUNT.search(scheme):
+        return f"{scheme}://{HIDDEN}@"
+    user, colon, _password = found["login"].partition(":")
+    return f"{scheme}://{user}:{HIDDEN}@" if colon else found[0]
