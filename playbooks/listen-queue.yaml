@@ -135,8 +135,8 @@ findings:
         say: >-
           {q.server.backlog == null ? "This helps if " + name + " is configured for a backlog above " + string(q.send_q)
           + "." : name + " sets a higher backlog (" + q.server.source + "), but somaxconn caps
-          it."}{q.server.restart == "" ? " It keeps the old limit until you restart it: netdiag found no service for
-          it." : ""}
+          it."}{q.server.not_read == "" ? "" : " Its " + q.server.not_read + "."}{q.server.restart == "" ? " It keeps
+          the old limit until you restart it: netdiag found no service for it." : ""}
         then:
           action: service.restart
           together: true
@@ -152,7 +152,8 @@ findings:
           value: "{string(target)}"
         say: >-
           {q.server.backlog == null ? "This helps if " + name + " is configured for a backlog above " + string(q.send_q)
-          + "." : name + " sets a higher backlog (" + q.server.source + "), but somaxconn caps it."}
+          + "." : name + " sets a higher backlog (" + q.server.source + "), but somaxconn caps
+          it."}{q.server.not_read == "" ? "" : " Its " + q.server.not_read + "."}
         then:
           action: container.restart
           together: true

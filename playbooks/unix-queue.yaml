@@ -91,8 +91,9 @@ findings:
           value: "{string(target)}"
         say: >-
           {q.server.backlog == null ? "This helps if " + name + " is configured for a backlog above " + string(room) +
-          "." : name + " sets a higher backlog (" + q.server.source + "), but somaxconn caps it."}{q.server.restart
-          == "" ? " It keeps the old limit until you restart it: netdiag found no service for it." : ""}
+          "." : name + " sets a higher backlog (" + q.server.source + "), but somaxconn caps
+          it."}{q.server.not_read == "" ? "" : " Its " + q.server.not_read + "."}{q.server.restart == "" ? " It keeps
+          the old limit until you restart it: netdiag found no service for it." : ""}
         then:
           action: service.restart
           together: true

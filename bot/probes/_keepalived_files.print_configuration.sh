@@ -1,14 +1,13 @@
-# Prints the configuration that a keepalived process was started with.
+# Functions that print keepalived's configuration: "-- file PID PATH" and the filtered lines of each file.
 
-emit_configuration() ( # pid
-  file=$DEFAULT_CONFIG next=
-  for word in $(tr '\000' '\n' <"/proc/$1/cmdline"); do
-    if [ -n "$next" ]; then file=$word next=; continue; fi
-    case $word in -f | -[CDPdln]*f | --use-file) next=1 ;; --use-file=*) file=${word#*=} ;; -f?*) file=${word#-f} ;; esac
-  done
-  case $file in /*) ;; *) file=$(readlink "/proc/$1/cwd")/$file ;; esac
-  # If the process's root is not accessible, its files are the host's, unless it is in a container or has exited.
-  view=$1
-  [ -d "/proc/$1/root/" ] || grep -qE '[0-9a-f]{64}' "/proc/$1/cgroup" || ! grep -q . "/proc/$1/cmdline" || view=0
-  emit "$1" "$view" "$file" 0
-)
+label_files() { # pid; the reader's output cannot name another process or begin another part of the section
+  awk -v pid="$1" '
+    /^-- file \/./ { started = 1; print "-- file " pid " " substr($0, 9, 300); next }
+    started { print (/^(--|not-read)/ ? "" : $0) }'
+}
+print_running_configuration() { # pid; the configuration that this keepalived was started with
+  run_as_process "$1" "$READ_KEEPALIVED_FILES" | label_files "$1"
+}
+print_default_configuration() {
+  run_as_owner "$DEFAULT_CONFIG" "$READ_KEEPALIVED_FILES" | label_files 0
+}

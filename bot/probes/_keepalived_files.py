@@ -16,18 +16,24 @@ MAX_FILES = 1_000
 _VARIABLE = re.compile(r"\$\{?([A-Za-z_][A-Za-z0-9_]{0,63})\}?")
 _DEFINED = re.compile(r"\$([A-Za-z_][A-Za-z0-9_]{0,63})=(.{0,200})")
 
-_EMIT_CONFIGURATION = read_script(__name__, "_keepalived_files.print_configuration.sh", DEFAULT_CONFIG=DEFAULT_PATH)
-
 
 def define_readers(awk_filter: str, max_bytes: int) -> str:
-    """Return the shell functions `emit` and `emit_configuration`, which need `READ_INSIDE`.
+    """Return the shell functions `print_running_configuration PID` and `print_default_configuration`.
 
-    They print `-- file PID PATH` and the filtered text for each file. The filter must remove secrets and keep `include`
-    lines.
+    They need `UNPRIVILEGED`, and print `-- file PID PATH` and the filtered text for each file. The filter must remove
+    secrets and keep `include` lines.
     """
-    filters = {"CONFIG_FILTER": awk_filter, "DROP_UNUSED": read_script(__name__, "_keepalived_files.drop_unused.awk")}
-    emit = read_script(__name__, "_keepalived_files.print_file.sh", MAX_CONFIG_BYTES=max_bytes, **filters)
-    return emit + _EMIT_CONFIGURATION
+    reader = read_script(
+        __name__,
+        "_keepalived_files.read_files.sh",
+        DEFAULT_CONFIG=DEFAULT_PATH,
+        MAX_CONFIG_BYTES=max_bytes,
+        CONFIG_FILTER=awk_filter,
+        DROP_UNUSED=read_script(__name__, "_keepalived_files.drop_unused.awk"),
+    )
+    return read_script(
+        __name__, "_keepalived_files.print_configuration.sh", DEFAULT_CONFIG=DEFAULT_PATH, READ_KEEPALIVED_FILES=reader
+    )
 
 
 class Statement(NamedTuple):
@@ -72,7 +78,8 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str) -
             includes -= 1
             if includes < 0:
                 raise ParseError(f"more than {MAX_FILES} `include` lines in the configuration")
-            pattern = words[1] if words[1].startswith("/") else f"{path.rpartition('/')[0]}/{words[1]}"
+            directory = re.sub(r"[*?[]", r"[\g<0>]", path.rpartition("/")[0])  # its name is not a pattern
+            pattern = words[1] if words[1].startswith("/") else f"{directory}/{words[1]}"
             under = {at for at, _ in stack}
             stack += [opened(name) for name in names if name not in under and fnmatchcase(name, pattern)]
             continue

@@ -4,6 +4,7 @@
 # nscd would answer from the host's files. nslookup does not read the hosts file.
 
 name=$1 hosts=$2 conf=$3 sources=$4; shift 4
+umask 022
 mount -n --make-rprivate / || exit 125
 [ ! -d /var/run/nscd ] || mount -n -t tmpfs netdiag /var/run/nscd || exit 125
 mount -n -t tmpfs netdiag /etc && printf '%s\n' "$hosts" >/etc/hosts && printf '%s\n' "$conf" >/etc/resolv.conf &&

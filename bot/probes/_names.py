@@ -6,15 +6,16 @@ applies the search list, `ndots`, the TCP fallback and address selection itself.
 """
 
 from bot.core.visit.scripts import read_script
-from bot.probes._container_files import READ_INSIDE
+from bot.probes._unprivileged import CANNOT_DROP, UNPRIVILEGED
 
 MAX_HOSTS_BYTES = 4 * 1024 * 1024
 MAX_CONF_BYTES = 65_536
 
 
-RESOLVE = READ_INSIDE + read_script(
+RESOLVE = UNPRIVILEGED + read_script(
     __name__,
     "_names.resolve.sh",
+    CANNOT_DROP=CANNOT_DROP,
     MAX_HOSTS_BYTES=MAX_HOSTS_BYTES,
     MAX_CONF_BYTES=MAX_CONF_BYTES,
     PICK_HOSTS=read_script(__name__, "_names.pick_hosts.awk"),

@@ -1,13 +1,20 @@
 # Resolves a name as the flow's process would.
+# shellcheck disable=SC2154 # set by other parts of the program: flow_pid, drop_command
+
+# A file that is missing is empty, as it is for the C library. One that cannot be read makes the result unknown.
+read_inside() { # path, byte limit; sets $contents
+  # shellcheck disable=SC2016 # this is code for another program
+  contents=$(run_as_process "$flow_pid" 'with_file "$1" head -c "$2"' "$1" "$2") || [ $? = 1 ] ||
+    { echo "the container's $1 cannot be read without privileges" >&2; return 125; }
+}
 
 resolve_inside() { # name, then the command that looks it up
   name=$1; shift
-  # shellcheck disable=SC2154 # set by other parts of the program: flow_pid
-  hosts=$(read_inside "$flow_pid" /etc/hosts "$MAX_HOSTS_BYTES" |
-    awk -v name="$name" -v most="$MAX_HOSTS_BYTES" "$PICK_HOSTS") ||
+  read_inside /etc/hosts "$MAX_HOSTS_BYTES" || return
+  hosts=$(printf '%s\n' "$contents" | awk -v name="$name" -v most="$MAX_HOSTS_BYTES" "$PICK_HOSTS") ||
     { echo "the container's /etc/hosts is too large to search" >&2; return 125; }
-  conf=$(read_inside "$flow_pid" /etc/resolv.conf "$MAX_CONF_BYTES" | awk "$PICK_RESOLV_CONF") &&
-    sources=$(read_inside "$flow_pid" /etc/nsswitch.conf "$MAX_CONF_BYTES" | awk "$PICK_SOURCES") &&
+  read_inside /etc/resolv.conf "$MAX_CONF_BYTES" && conf=$(printf '%s\n' "$contents" | awk "$PICK_RESOLV_CONF") &&
+    read_inside /etc/nsswitch.conf "$MAX_CONF_BYTES" && sources=$(printf '%s\n' "$contents" | awk "$PICK_SOURCES") &&
     nsenter -t "$flow_pid" -n -u unshare -m \
       sh -c "$LOOK_UP_ISOLATED" sh "$name" "$hosts" "$conf" "$sources" "$@"
 }
@@ -17,6 +24,13 @@ resolve() { # name, then an optional prefix such as `timeout 3`
   if command -v getent >/dev/null; then set -- "$@" getent ahosts
   elif command -v nslookup >/dev/null; then set -- "$@" nslookup
   else echo "getent: not found" >&2; return 127
+  fi
+  # A container chooses its DNS server, so its answers are parsed without privileges.
+  if [ "$flow_pid" != 0 ]; then
+    find_drop_tool || { echo "a container's names are not resolved: $CANNOT_DROP" >&2; return 125; }
+    choose_drop_command "$NOBODY" "$NOBODY"
+    # shellcheck disable=SC2086 # the command consists of fixed words and numbers
+    set -- $drop_command "$@"
   fi
   if sees_host_files "$flow_pid"; then said=$(at "$@" "$name")
   else said=$(resolve_inside "$name" "$@") || return 125

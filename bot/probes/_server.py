@@ -13,12 +13,17 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts
 from bot.core.visit.scripts import read_script
 from bot.probes._text import get_known_facts
+from bot.probes._unprivileged import UNPRIVILEGED, split_not_read
 from bot.probes.netns import Namespace
 from bot.probes.units import SocketUnit, UnitsFacts, find_socket_unit
 
 MAX_STATEMENTS = 1_000
 """Statements that are read for one server. With more, its backlog is unknown."""
-PRINT_SERVER_CONFIG = read_script(__name__, "_server_config.sh", MAX_STATEMENTS=MAX_STATEMENTS)
+_PICK_STATEMENTS = read_script(__name__, "_server_config.pick_statements.awk")
+_READ_FILES = read_script(__name__, "_server_config.read_files.sh", PICK_STATEMENTS=_PICK_STATEMENTS)
+PRINT_SERVER_CONFIG = UNPRIVILEGED + read_script(
+    __name__, "_server_config.sh", MAX_STATEMENTS=MAX_STATEMENTS, READ_SERVER_CONFIG=_READ_FILES
+)
 """Defines the shell function `print_server_config PID`."""
 UNLIMITED = 2**31 - 1
 
@@ -39,6 +44,8 @@ class Server(Facts):
     """The unit whose restart calls listen() again: its service or its socket unit. Empty when there is none."""
     loses_netns: bool = False
     """Whether a restart replaces its network namespace, which resets the sysctls in it."""
+    not_read: str = ""
+    """Why its configuration was not read, if the host does not allow that or cannot do it safely; otherwise empty."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,16 +107,19 @@ class Statement(NamedTuple):
 ServerConfigs = Mapping[int, Sequence[Statement]]
 """Statements by the pid of the server."""
 
+_NOT_READ_LINE = -1
+"""The line number of a statement that says why the configuration was not read."""
 _CONFIG_LINE = re.compile(r"^(?:server (\d{1,10})|config (.*?):(\d{1,9}):(.*))(?:\n|\Z)", re.MULTILINE)
 
 
 def split_server_configs(text: str) -> tuple[str, ServerConfigs]:
     """Take out the lines that `print_server_config` printed. Return the rest, and the statements."""
+    text, reasons = split_not_read(text)
     configs: dict[int, list[Statement]] = {}
     current: list[Statement] = []
     for pid, file, line, statement in _CONFIG_LINE.findall(text):
         if pid:
-            current = configs[int(pid)] = []
+            current = configs[int(pid)] = [Statement("", _NOT_READ_LINE, reason) for reason in reasons]
         else:
             current.append(Statement(file, int(line), statement))
     return _CONFIG_LINE.sub("", text), configs
@@ -129,7 +139,8 @@ def describe_server(
     software = next((one for one in _SOFTWARE if re.fullmatch(one.process, process)), _UNKNOWN_SOFTWARE)
     if socket is not None and not software.listens_again:
         return found | {"server": _describe_socket_unit(socket)}
-    backlog, source = _find_backlog(software, configs.get(pid, ()), local)
+    statements = configs.get(pid, ())
+    backlog, source = _find_backlog(software, statements, local)
     server = Server(
         backlog=backlog,
         source=sanitize_text(source, 200),
@@ -137,6 +148,7 @@ def describe_server(
         socket_unit=socket.name if socket else "",
         restart=unit,
         loses_netns=space is not None and _dies_with_server(space, pid, unit),
+        not_read=next((one.text for one in statements if one.line == _NOT_READ_LINE), ""),
     )
     return found | {"server": server}
 

@@ -4,13 +4,36 @@
 # A pattern for the process's files begins with this, as in `for file in "$root"/etc/*`.
 root=; [ "$view" = host ] || root=/proc/self/fd/6
 
-with_file() ( # path, command; runs the command with the file as its input, and fails for anything but a regular file
+# Runs the command with a regular file as its input. The status is $DENIED if this user may not read the file or look
+# for it, and 1 if there is no regular file.
+with_file() ( # path, command
   make_absolute "$1"
   if [ "$view" != host ]; then shift; with_file_below_root "$absolute" "$@"; exit; fi
-  [ -f "$1" ] && exec <"$1" && [ -f /proc/self/fd/0 ] || exit 1
+  if [ ! -e "$1" ]; then
+    while [ ! -e "${absolute:-/}" ]; do absolute=${absolute%/*}; done
+    [ ! -d "$absolute" ] || [ -x "$absolute" ] || exit "$DENIED"
+  fi
+  [ -f "$1" ] || exit 1
+  [ -r "$1" ] || exit "$DENIED"
+  exec <"$1"
   shift
-  "$@"
+  [ -f /proc/self/fd/0 ] && "$@"
 )
+
+# Sets $arguments to the command line on standard input, one argument per line. `restore_line_breaks` undoes the escape.
+read_arguments() { arguments=$(head -c 65536 | tr '\n\000' '\001\n'); }
+
+restore_line_breaks() { # a line of $arguments; sets $restored
+  restored=$(printf '%s.' "$1" | tr '\001' '\n')
+  restored=${restored%.}
+}
+
+option_values() { # pattern of the option's names; prints the values that it has in $arguments
+  printf '%s\n' "$arguments" | awk -v names="^($1)\$" '
+    wanted { print; wanted = 0; next }
+    $0 ~ names { wanted = 1; next }
+    (equals = index($0, "=")) && substr($0, 1, equals - 1) ~ names { print substr($0, equals + 1) }'
+}
 
 make_absolute() { # path; sets $absolute
   case $1 in /*) absolute=$1; return ;; esac
@@ -33,6 +56,7 @@ with_file_below_root() { # absolute path, command
   todo=$1 walked='' steps=0
   shift
   while [ -n "$todo" ] && [ $(( steps += 1 )) -le 256 ]; do
+    [ -r "$root/." ] || return "$DENIED"
     [ -n "$walked" ] || exec 7<"$root/."
     part=${todo%%/*}; todo=${todo#"$part"}; entry=/proc/self/fd/7/$part
     if [ "${part:-.}" = . ]; then todo=${todo#/}
@@ -40,7 +64,10 @@ with_file_below_root() { # absolute path, command
     elif [ -L "$entry" ]; then
       link=$(readlink "$entry" && echo .) || return
       case $link in /*) todo=${link%?.}$todo ;; *) todo=$walked/${link%?.}$todo ;; esac; walked=
+    elif [ ! -e "$entry" ]; then return 1
+    elif [ ! -r "$entry" ]; then return "$DENIED"
     elif [ -z "$todo" ]; then with_entry "$entry" "$@"; return
+    elif [ ! -d "$entry" ]; then return 1
     else exec 8<"$entry/."; [ /proc/self/fd/8/.. -ef /proc/self/fd/7 ] || return; exec 7<&8; walked=$walked/$part
     fi
   done

@@ -17,6 +17,8 @@ The script can call:
 
 - `with_file PATH COMMAND…`, which runs the command with a regular file as its input. For a process, the path means what
   it means to that process, and no symlink leads out of its root. Patterns for such files begin with `"$root"`.
+  The status is 1 if there is no regular file, and `$DENIED` (13) if the user may not read it.
+- `read_arguments`, then `option_values PATTERN` and `restore_line_breaks VALUE`, to search the command line.
 - `make_absolute PATH` and `make_printable NAME`, which set `$absolute` and `$printable`.
 
 A probe first calls `may_read logs`, `may_read configuration` or `may_read files`. That fails if the host's owner has
@@ -29,6 +31,7 @@ from bot.core.gate.requests import LIMITS
 from bot.core.visit.scripts import read_script
 
 NOBODY = 65_534
+DENIED_STATUS = 13
 MAX_SECONDS = 3
 MAX_KILOBYTES = 262_144
 MAX_BYTES = 4 * 1024 * 1024
@@ -37,7 +40,10 @@ _SUPERVISE = read_script(
     __name__, "_unprivileged.supervise.sh", MAX_SECONDS=MAX_SECONDS, MAX_KILOBYTES=MAX_KILOBYTES, MAX_BYTES=MAX_BYTES
 )
 _FILE_FUNCTIONS = read_script(
-    __name__, "_unprivileged.files.sh", OPEN_PINNED=read_script(__name__, "_unprivileged.open_pinned.py.txt")
+    __name__,
+    "_unprivileged.files.sh",
+    DENIED=DENIED_STATUS,
+    OPEN_PINNED=read_script(__name__, "_unprivileged.open_pinned.py.txt"),
 )
 UNPRIVILEGED = read_script(
     __name__,
@@ -49,11 +55,13 @@ UNPRIVILEGED = read_script(
 )
 """Shell functions that run a script without privileges: `run_as_process`, `run_as_owner` and `run_as_nobody`."""
 
-_NOT_READ = re.compile(r"^not-read (logs|configuration|files) (denied|unsafe)(?:\n|\Z)", re.MULTILINE)
+CANNOT_DROP = "the host needs setsid, and a setpriv or nsenter that can drop privileges"
+_NOT_READ = re.compile(r"^not-read (logs|configuration|files) (denied|unsafe|private)(?:\n|\Z)", re.MULTILINE)
 _SUBJECTS = {"logs": "logs were", "configuration": "configuration files were", "files": "files of other users were"}
 _REASONS = {
     "denied": "{subject} not read: the host's limits have the line `deny {kind}`",
-    "unsafe": "{subject} not read: the host needs setsid, and a setpriv or nsenter that can drop privileges",
+    "unsafe": "{subject} not read: " + CANNOT_DROP,
+    "private": "{subject} not read: they are missing, or not readable without privileges",
 }
 
 

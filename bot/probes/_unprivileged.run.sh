@@ -1,9 +1,11 @@
 # Functions that run a script without privileges. `_unprivileged.py` describes how to use them.
 
-read_process_ids() { # pid or "self"; sets $process_uid, $process_euid and $process_gid
-  process_uid='' process_euid='' process_gid=''
+# shellcheck disable=SC2034 # read by the probes: process_parent
+read_process_ids() { # pid or "self"; sets $process_parent, $process_uid, $process_euid and $process_gid
+  process_parent='' process_uid='' process_euid='' process_gid=''
   while read -r status_key status_real status_effective _; do
     case $status_key in
+      PPid:) process_parent=$status_real ;;
       Uid:) process_uid=$status_real process_euid=$status_effective ;;
       Gid:) process_gid=$status_real; return 0 ;;
     esac
@@ -98,7 +100,7 @@ run_as_owner() ( # absolute path, script, its further arguments
   if [ "$user" = 0 ]; then
     # Root reads only a regular file that nobody else can replace, and that no symlink led to.
     case "$of_directory $of_entry" in
-      0:d????-??-?\ 0:-*) [ "$(readlink /proc/self/cwd)" = "$directory" ] || user=$NOBODY ;;
+      0:d????-??-?\ 0:-*) [ "$(readlink -n /proc/self/cwd; echo .)" = "$directory." ] || user=$NOBODY ;;
       *) user=$NOBODY ;;
     esac
   fi

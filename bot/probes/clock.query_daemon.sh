@@ -2,15 +2,16 @@
 
 printf 'now '; date +%s
 read -r source </sys/devices/system/clocksource/clocksource0/current_clocksource && echo "clocksource $source"
-alive() { # pid files; looks for one whose process is running
-  for file in "$@"; do
-    [ -s "$file" ] && { read -r pid rest <"$file"; [ -d "/proc/${pid:-none}" ]; } && return 0
-  done
+# A pid file shows that the process is the host's daemon and not a container's. It is never opened, because the
+# daemon's user can replace it.
+is_running() { # name of the process, its pid files
+  case "$PLAN " in *" $1 "*) shift ;; *) return 1 ;; esac
+  for file in "$@"; do [ ! -s "$file" ] || return 0; done
   return 1
 }
 daemon=none
-if alive /run/chrony/chronyd.pid /run/chronyd.pid /var/run/chrony/chronyd.pid; then daemon=chrony
-elif alive /run/ntpd.pid /var/run/ntpd.pid /run/ntp.pid; then daemon=ntp
+if is_running chronyd /run/chrony/chronyd.pid /run/chronyd.pid /var/run/chrony/chronyd.pid; then daemon=chrony
+elif is_running ntpd /run/ntpd.pid /var/run/ntpd.pid /run/ntp.pid; then daemon=ntp
 elif [ -d /run/systemd/timesync ]; then daemon=timesyncd
 else # the pid file is unreadable or missing
   case $PLAN in *chronyd*) daemon=chrony ;; *ntpd*) daemon=ntp ;; *systemd*) daemon=timesyncd ;; esac

@@ -3,23 +3,30 @@
 
 print_addresses() { # where the name was found, the name, options for getent
   where=$1 name=$2; shift 2
-  timeout 1 getent "$@" ahosts "$name" 2>/dev/null |
-    awk -v row="name $where $name" '!seen[$1]++ && n++ < 8 { row = row " " $1 }  END { print row }'
+  # shellcheck disable=SC2016 # this is code for another program
+  echo "$name" | run_as_nobody 'read -r name; timeout 1 getent "$@" ahosts "$name"' "$@" |
+    row="name $where $name" awk '
+      BEGIN { row = ENVIRON["row"] }
+      $1 ~ /^[0-9a-f.:]+$/ && !seen[$1]++ && n++ < 8 { row = row " " $1 }
+      END { print row }'
 }
 read_settings() { # pid, program
   case $flow_port in 80) scheme=http ;; 443) scheme=https ;; *) scheme=none ;; esac
   { cat "/proc/$1/cmdline" "/proc/$1/environ" | tr '\0' '\n'
     # A process chooses its own name, so only files that every user can read are searched.
-    find -H "/etc/$2" ! -perm -004 -prune -o -type f -exec grep -hsIv '^[[:space:]]*#' {} + |
+    # shellcheck disable=SC2016 # this is code for another program
+    printf '%s\n' "$2" |
+      run_as_nobody 'read -r program; find -H "/etc/$program" -type f -exec grep -hsIv "^[[:space:]]*#" {} +' |
       sed -E "s#$scheme://([A-Za-z0-9.-]+)([/; ]|\$)#\\1:$flow_port #"
   } 2>/dev/null | head -c 1000000
 }
 compare_names() {
   name=$(awk -v to="$flow_to" '$1 == to && $1 !~ /^(127[.]|::1$)/ && $2 ~ /^[A-Za-z0-9][A-Za-z0-9.-]*$/ && !n++ { print $2 }' /etc/hosts)
-  [ -z "$name" ] || { print_addresses /etc/hosts "$name" -s dns; return; }
+  [ -z "$name" ] || { may_read files && print_addresses /etc/hosts "$name" -s dns; return; }
   pid=$(ss -tnp state syn-sent "dst $end:$flow_port" | sed -n 's/.*,pid=\([0-9]*\),fd=[0-9]*)) *$/\1/p' | head -n 1)
   [ -n "$pid" ] && read -r program <"/proc/$pid/comm" || return 0
   case $program in '' | *[!A-Za-z0-9_-]*) return 0 ;; esac
+  may_read configuration || return 0
   settings=$(read_settings "$pid" "$program")
   case $settings in *"$flow_to"*) return 0 ;; esac
   # shellcheck disable=SC2046 # split into words on purpose
@@ -28,7 +35,7 @@ compare_names() {
   [ $# -gt 3 ] || for name; do print_addresses "$program" "$name"; done
 }
 if [ -z "$flow_source" ] && [ "$flow_protocol" = tcp ] && [ "$flow_port" != 0 ]; then
-  # a container has its own resolver, which must not be run as the host's root
+  # a container has its own resolver and its own /etc
   [ "$flow_pid" != 0 ] || compare_names
   case $flow_to in *:*)
     at ss -tn state established state time-wait "dport = :$flow_port" | awk '

@@ -19,6 +19,7 @@ from bot.probes._conntrack import LIST_CONNTRACK
 from bot.probes._flow import ENTER_FLOW, HEX_ADDRESS, parse_hex_address
 from bot.probes._sockets import GROUP_SOCKETS, parse_group, parse_ip
 from bot.probes._text import parse_number
+from bot.probes._unprivileged import UNPRIVILEGED, split_not_read
 
 MOST_TRACKED = 200_000
 """Unused since conntrack is read with a filter. Release 0.2.0 offered the name."""
@@ -117,10 +118,13 @@ class FlowSeenFacts(Facts):
     """The default route's interface in each routing table that no rule uses, or that rules give to containers."""
     only_ipv4_works: bool = False
     """For an IPv6 destination: whether all open and recently closed connections to this port use IPv4."""
+    not_read: str = ""
+    """Why `names` was not searched for, if the host does not allow that or cannot do it safely; otherwise empty."""
 
 
 SCRIPT = (
     ENTER_FLOW
+    + UNPRIVILEGED
     + LIST_CONNTRACK
     + read_script(
         __name__,
@@ -154,7 +158,7 @@ _LEFT = re.compile(r"(?:^|\s)udp\s+17\s+(\d{1,6}) ")
 
 def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowSeenFacts:
     """Parse the listeners and conntrack entries. Raises ParseError, or NotApplicable without a connection."""
-    text = readings[-1].text
+    text, not_read = split_not_read(readings[-1].text)
     if text.strip() == "unasked":
         raise NotApplicable("no connection was specified")
     rows: dict[str, list[str]] = {word: [] for word in _ROWS}
@@ -184,6 +188,7 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowSeenFacts:
         wireguard=[_parse_peer(row) for row in rows["wireguard"]],
         other_tables=dict(sanitize_text(row, 80).partition(" ")[::2] for row in rows["other-table"]),
         only_ipv4_works=parse_number(ipv4) > 0 and parse_number(ipv6) == 0,
+        not_read="; ".join(not_read),
     )
 
 

@@ -1,4 +1,4 @@
-# Prints resolv.conf, and selects the DNS servers to query, including those behind a local stub.
+# Prints resolv.conf, and selects the DNS servers to query. The word "stub" says that one is local.
 
 function resolver(   k, path, word, told, n, stub, own, named, more) {
   path = "/etc/resolv.conf"
@@ -16,22 +16,6 @@ function resolver(   k, path, word, told, n, stub, own, named, more) {
   if (more && !named) { ask("127.0.0.1"); n++ }
   sub(/\.$/, "", own)
   if (n && own ~ /^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)+$/ && own !~ /\.local$/ && length(own) < 200) ask("own=" own)
-  if (stub) resolver_behind()
+  if (stub) ask("stub")
   say("---")
-}
-function resolver_behind(   path, k, i, n, line, word, inside, told) {
-  for (path in ROWS) if (path ~ /^\/run\/.*resolv\.conf$|^\/etc\/(dnsmasq|unbound|bind|named)/)
-    for (k = 1 + (inside = 0); k <= ROWS[path]; k++) {
-      line = ROW[path, k]; inside = inside || line ~ /^[ \t]*forwarders[ \t{]/
-      if (!inside && line !~ /^[ \t]*(nameserver[ \t]|server=|forward-addr:)/) continue
-      sub(/^[ \t]*(nameserver|server=|forward-addr:|forwarders)/, "", line)
-      n = split(line, word, /[ \t{};]+/)
-      for (i = 1; i <= n; i++) {
-        sub(/[#@]53$/, "", word[i])
-        if (word[i] !~ /^[0-9A-Fa-f:]*[.:][0-9A-Fa-f:.]+$/ || word[i] ~ /^127\.|^::1$/ || word[i] in told) continue
-        if (told[""]++ < 3) ask("behind=" word[i])
-        told[word[i]] = 1
-      }
-      if (line ~ /}/) inside = 0
-    }
 }

@@ -18,6 +18,7 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.probes._text import parse_number
+from bot.probes._unprivileged import UNPRIVILEGED, split_not_read
 
 
 class NameServer(Facts):
@@ -66,6 +67,8 @@ class ResolverFacts(Facts):
     """Search list: domains appended to short names."""
     options: list[str]
     """Resolver options, for example "ndots:5", "timeout:2" or "rotate"."""
+    not_read: str = ""
+    """Why `behind` was not searched for, if the host does not allow that or cannot do it safely; otherwise empty."""
 
 
 _BEHIND = (
@@ -75,14 +78,17 @@ _BEHIND = (
 )  # fmt: skip
 """Files in which local DNS servers list their upstream servers."""
 
-GATHER = Gather(
-    ("/etc/resolv.conf", *_BEHIND),
-    skips=r"^[[:blank:]]*(#|//|(address|local|server|rev-server|host-record|cname|dhcp-[a-z-]+)=/)",
-    awk=read_script(__name__, "resolver.gather.awk"),
-)
+GATHER = Gather(("/etc/resolv.conf",), skips="^[[:blank:]]*#", awk=read_script(__name__, "resolver.gather.awk"))
 
-SCRIPT = read_script(
-    __name__, "resolver.query_servers.sh", BASH_CLIENT=read_script(__name__, "resolver.query_with_bash.sh")
+SCRIPT = UNPRIVILEGED + read_script(
+    __name__,
+    "resolver.query_servers.sh",
+    UPSTREAM_FILES=" ".join(_BEHIND),
+    MAX_UPSTREAM_FILES=20,
+    READ_UPSTREAMS=read_script(
+        __name__, "resolver.read_upstreams.sh", PICK_UPSTREAMS=read_script(__name__, "resolver.pick_upstreams.awk")
+    ),
+    BASH_CLIENT=read_script(__name__, "resolver.query_with_bash.sh"),
 )
 
 _SERVER = re.compile(r"[0-9A-Fa-f:.]{2,50}(?:%[A-Za-z0-9_.-]{1,32})?")
@@ -95,7 +101,7 @@ _MOST_WORDS = 32
 
 def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> ResolverFacts:
     """Parse the configuration and the responses. Raises ParseError, or NoEvidence if the host has no query tool."""
-    text = readings[-1].text
+    text, not_read = split_not_read(readings[-1].text)
     if text.strip() == "conf absent":
         return ResolverFacts(configured=False, unnamed=False, servers=[], behind=[], search=[], options=[])
     head, rule, answers = text.partition("---\n")
@@ -123,7 +129,13 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> ResolverFacts:
         raise ParseError(f"expected a result for each queried server, got {len(found)} for {len(addresses)} servers")
     forwarders = [Forwarder(address=address, answered=answered) for address, answered in sorted(behind.items())]
     return ResolverFacts(
-        configured=True, unnamed=unnamed, servers=servers, behind=forwarders, search=search, options=options
+        configured=True,
+        unnamed=unnamed,
+        servers=servers,
+        behind=forwarders,
+        search=search,
+        options=options,
+        not_read="; ".join(not_read),
     )
 
 

@@ -3,8 +3,20 @@
 # `nd` (6e 64) is the id of the query. A socket may report a refusal only at the next try, which is soon enough.
 # shellcheck disable=SC2086 # split into words on purpose
 
+list_upstreams() { # prints "behind=ADDRESS" for the first three upstream servers of a local DNS server
+  files=0
+  for file in $UPSTREAM_FILES; do
+    [ -s "$file" ] && [ $(( files += 1 )) -le "$MAX_UPSTREAM_FILES" ] || continue
+    run_as_owner "$file" "$READ_UPSTREAMS"; echo
+  done | awk '/^[0-9A-Fa-f:]*[.:][0-9A-Fa-f:.]+$/ && !/^127\.|^::1$/ && !seen[$0]++ && n++ < 3 { print "behind=" $0 }'
+}
+
 servers=$PLAN
-case $servers in *look*)
+case $servers in *[[:space:]]stub*)
+  servers=${servers%stub*}
+  ! may_read configuration || servers=$servers$(list_upstreams) ;;
+esac
+case $servers in look*)
   conf=/etc/resolv.conf
   [ -e $conf ] || [ -L $conf ] || { echo 'conf absent'; exit 0; }
   [ ! -d $conf ] || { echo "$conf: is a directory" >&2; exit 1; }

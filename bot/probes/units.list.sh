@@ -10,7 +10,9 @@ case $how in
       -p Type -p KillMode -p RefuseManualStart -p RefuseManualStop || echo unread
     echo; echo ---
     grep -sHE '^(0:|[0-9]+:name=systemd):.*\.service' /proc/[0-9]*/cgroup ;;
-  files) list_processes ;;
+  sysv | openrc)
+    services=$(list_pid_files)
+    if [ -n "$services" ]; then printf '%s\n---\n' "$services"; list_processes; else echo ---; fi ;;
 esac
 [ $# != 4 ] || follow_way_in "$@"
 :

@@ -13,6 +13,7 @@ from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, P
 from bot.core.visit.scripts import read_script
 from bot.probes._cgroup import parse_cgroup
 from bot.probes._text import LIST_PROCESSES, parse_number
+from bot.probes._unprivileged import UNPRIVILEGED, split_not_read
 from bot.probes._way_in import FIND_WAY_IN, FOLLOW_WAY_IN, WayIn, split_way_in
 
 
@@ -73,7 +74,13 @@ _MANAGER = read_script(__name__, "units.find_manager.sh")
 
 GATHER = Gather((), more=_MANAGER, awk=FIND_WAY_IN + read_script(__name__, "units.gather.awk"))
 
-SCRIPT = FOLLOW_WAY_IN + LIST_PROCESSES + read_script(__name__, "units.list.sh")
+SCRIPT = (
+    FOLLOW_WAY_IN
+    + LIST_PROCESSES
+    + UNPRIVILEGED
+    + read_script(__name__, "units.read_pid_files.sh")
+    + read_script(__name__, "units.list.sh")
+)
 
 _NAME = re.compile(r"[A-Za-z0-9:_.\\@-]{1,255}")
 # Old versions of systemd print the first form.
@@ -83,7 +90,9 @@ _STREAM = re.compile(r"^ListenStream=(.+)$|^Listen=(.+) \(Stream\)$", re.MULTILI
 def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> UnitsFacts:
     """Parse the SSH connection, the services and the processes. Raises ParseError."""
     ssh_connection, text = split_way_in(readings[-1].text)
-    return _parse_services(text).model_copy(update={"way_in": ssh_connection})
+    text, not_read = split_not_read(text)
+    facts = _parse_services(text)
+    return facts.model_copy(update={"way_in": ssh_connection, "unseen": [*facts.unseen, *not_read]})
 
 
 def find_socket_unit(facts: UnitsFacts, local: str) -> SocketUnit | None:

@@ -9,9 +9,21 @@ import re
 from collections.abc import Mapping, Sequence
 
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import DENIED, Cost, Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading
+from bot.core.visit.probe import (
+    DENIED,
+    Cost,
+    Facts,
+    Gather,
+    JoinedFacts,
+    NoEvidence,
+    ParseError,
+    PartialFacts,
+    Probe,
+    Reading,
+)
 from bot.core.visit.scripts import read_script
-from bot.probes._text import parse_number, require_tools
+from bot.probes._text import LIST_DESCRIPTORS, parse_number, require_tools
+from bot.probes._unprivileged import UNPRIVILEGED, split_not_read
 from bot.probes.kernel_modules import MODULE_STATE, STATES
 
 
@@ -47,14 +59,23 @@ class VhostFacts(PartialFacts):
 
 GATHER = Gather(("pid/stat",), awk=read_script(__name__, "vhost.gather.awk"))
 
-SCRIPT = require_tools("grep", "awk", "ls") + MODULE_STATE + read_script(__name__, "vhost.read_machines.sh")
+SCRIPT = (
+    UNPRIVILEGED
+    + LIST_DESCRIPTORS
+    + require_tools("grep", "awk", "ls")
+    + MODULE_STATE
+    + read_script(__name__, "vhost.read_machines.sh")
+)
 
 _TAPS = frozenset({"tap", "bridge"})
 
 
 def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> VhostFacts:
     """Match each NIC with its backend. Raises ParseError."""
-    lines = readings[-1].text.splitlines()
+    text, not_read = split_not_read(readings[-1].text)
+    if not_read:
+        raise NoEvidence(not_read[0])
+    lines = text.splitlines()
     if lines == ["absent"]:
         return VhostFacts(device=False, loaded=None, machines=[])
     given: dict[int, list[tuple[str, str]]] = {}

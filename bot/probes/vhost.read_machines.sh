@@ -11,6 +11,7 @@ if [ -e /dev/kvm ]; then
   done
 fi
 [ $used = yes ] || [ $tap = yes ] || { echo absent; exit 0; }
+may_read configuration || exit 0
 fds=
 for pid in $PLAN; do fds="$fds /proc/$pid/fd"; done
 if [ -e /dev/vhost-net ]; then echo device; else echo "module $(module_state vhost_net)"; fi
@@ -25,8 +26,7 @@ for pid in $PLAN; do
     grep -E '^--?(name|nic|net|netdev) |virtio-net|netdev'
 done
 # shellcheck disable=SC2086 # split into words on purpose
-ls -ln $fds 2>/dev/null | awk '
-  /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); pid = part[3] }
-  $NF == "/dev/vhost-net" { count[pid]++ }
+list_descriptors $fds | awk '
+  $3 == "/dev/vhost-net" { count[$1]++ }
   END { for (pid in count) print "opened", pid, count[pid] }'
 :

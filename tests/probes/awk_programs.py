@@ -2,6 +2,7 @@
 
 import ast
 import re
+import shlex
 from collections.abc import Iterator
 from functools import cache
 from importlib import import_module
@@ -71,8 +72,16 @@ def _expand(word: str) -> list[str]:
 
 
 @cache
+def _all_scripts() -> str:
+    """The probes' scripts, and the scripts in their variables, which run without privileges."""
+    scripts = [probe.script for probe in catalog().values()]
+    constants = {word for script in scripts for word in re.findall(r"""(?ms)^[A-Z_]+=((?:'[^']*'|"'")+)$""", script)}
+    return "\n".join([*scripts, *(shlex.split(word)[0] for word in sorted(constants))])
+
+
+@cache
 def _values_of(variable: str) -> list[str]:
-    scripts = "\n".join(probe.script for probe in catalog().values())
-    words = set(re.findall(rf"(?ms)^{variable}=({_WORD}|\d+$)", scripts))
+    words = set(re.findall(rf"(?ms)^{variable}=({_WORD}|\d+$)", _all_scripts()))
+    words = {word for word in words if not word.startswith(shlex.quote("'")[1:-1])}  # seen through its outer quotes
     assert words, f"no probe assigns ${variable}"
     return [value for word in sorted(words) for value in ([word] if word.isdigit() else _expand(word))]

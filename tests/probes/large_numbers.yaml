@@ -50,9 +50,13 @@
 - {program: 'valid["nameserver"]', input: "options ndots:<N>", output: "options ndots:<N>"}
 - {program: '" files dns"', input: "hosts: <N> dns", output: dns}
 - {program: '/^Name:/', input: "::1 STREAM h<N>", output: "name ::1"}
-- {program: '$i ~ names', vars: {names: ^--backlog$}, input: server --backlog <N>, output: <N>}
-- {program: 'printf "config', input: "listen 80 backlog=<N>;", output: "config input:1:listen 80 backlog=<N>"}
-- {program: '"PPid:"', input: "VmSize: <N> kB\nPPid: 7", output: "7"}
+- {program: '$0 ~ names', vars: {names: ^--backlog$}, input: "server\n--backlog\n<N>", output: <N>}
+- {program: 'function reduce(text,   head)', env: {printable: /a}, input: "listen 80 backlog=<N>;", output: "/a:1:listen 80 backlog=<N>"}
+- {program: 'print "config "', vars: {most: 9}, input: "/a:1:backlog <N>", output: "config /a:1:backlog <N>"}
+- {program: 'print "process"', input: "nginx: master process nginx -c /<N>", output: "-c\n/<N>"}
+- {program: 'print "-- file " pid', vars: {pid: 7}, input: "-- file /a\npriority <N>", output: "-- file 7 /a\npriority <N>"}
+- {program: 'forward-addr:|forwarders', input: "nameserver <N>", output: "\n<N>"}
+- {program: 'print "behind="', input: "::1\n<N>\n10.0.0.1", output: behind=10.0.0.1}
 - {program: 'row = $2 " " $20', input: "/proc/7/stat:7 (a) S 1 7 7 0 -1 0 <N> 0 0 0 <N> 0 0 0 20 0 1 0 <N> 0", output: 7 1 <N>}
 - {program: 'print pid, name, target', input: "/proc/7/fd:\nl 1 0 0 64 Jan 1 00:00 3 -> socket:[<N>]", output: "7 3 socket:[<N>]"}
 - {program: '{ sub(/ +$/, ""); print }', input: "<N> 0 a b ino:<N> sk:1 cgroup:/a <-> rto:<N>", output: "<N> 0 a b ino:<N> sk:1 <-> rto:<N>"}
@@ -174,8 +178,8 @@
 - {program: '$(NF - 2) == inode', vars: {inode: <N>}, input: "u_str LISTEN 0 <N> /a <N> * 0", output: <N>}
 - {program: 'print inode, owner[inode] }', vars: {inodes: <N>}, input: *descriptors, output: <N> 7}
 - {program: '-?netdev', input: "-netdev\ntap,sndbuf=<N>", output: "-netdev tap,sndbuf=<N>"}
-- {program: /dev/vhost-net, input: "/proc/7/fd:\n<N> -> /dev/vhost-net", output: opened 7 1}
-- {program: 'row = row " " $1', vars: {row: name a b}, input: "10.0.0.1 STREAM <N>", output: name a b 10.0.0.1}
+- {program: /dev/vhost-net, input: 7 <N> /dev/vhost-net, output: opened 7 1}
+- {program: 'row = row " " $1', env: {row: name a b}, input: "10.0.0.1 STREAM <N>", output: name a b 10.0.0.1}
 - {program: '!n++ { print $2 }', vars: {to: 10.0.0.1}, input: "10.0.0.1 db<N>", output: db<N>}
 - {program: 'printf "working', input: "header\nESTAB <N> <N> 10.0.0.1:5000 10.0.0.2:443", output: working 1 0}
 - program: 'print "other-table"'

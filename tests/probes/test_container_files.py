@@ -9,20 +9,24 @@ from typing import Any
 import pytest
 
 from bot.probes import keepalived
-from bot.probes._container_files import READ_INSIDE
 from bot.probes._keepalived_files import define_readers
+from bot.probes._unprivileged import DENIED_STATUS, UNPRIVILEGED
 from bot.probes.ipvs.keepalived import FILTER
-from bot.probes.ipvs.script import _READ_KEEPALIVED, _READ_SETTINGS
+from bot.probes.ipvs.script import _READ_OWNERS, _READ_SETTINGS
 from tests.probes.container import install_busybox, needs_container, run_beside, write_files
 
 pytestmark = needs_container
 
 
+def read_inside(path: str, functions: str = UNPRIVILEGED) -> str:
+    return f"""{functions}run_as_process $container 'with_file "$1" head -c 10' '{path}'"""
+
+
 @pytest.fixture(params=["sh", "bash", "busybox"])
-def host(request: pytest.FixtureRequest, tmp_path: Path) -> dict[str, Any]:
+def host(request: pytest.FixtureRequest, public_path: Path) -> dict[str, Any]:
     if request.param != "busybox":
         return {"shell": [f"/bin/{request.param}"]}
-    path = install_busybox(tmp_path / "bin")
+    path = install_busybox(public_path / "bin")
     return {"shell": [f"{path}/sh"], "path": path}
 
 
@@ -67,7 +71,7 @@ def test_symlinks_work_inside_the_root_and_nothing_but_its_regular_files_is_read
     os.truncate(root / "huge", 2**36)
     (root / "proc").mkdir()
     expected = dict.fromkeys(readable, "inside") | dict.fromkeys(refused) | {"huge": "\0" * 10}
-    reads = [f"{READ_INSIDE}read_inside $container '/{name}' 10" for name in expected]
+    reads = [read_inside(f"/{name}") for name in expected]
     mounted, *done = run_beside(root, [f"nsenter -t $container -m mount -t proc proc {root}/proc", *reads], **host)
     assert mounted.returncode == 0, mounted.stderr
     assert {name: None if one.returncode else one.stdout for name, one in zip(expected, done, strict=True)} == expected
@@ -75,17 +79,26 @@ def test_symlinks_work_inside_the_root_and_nothing_but_its_regular_files_is_read
 
 @pytest.mark.parametrize(("swapped", "target"), [("etc", "outside"), ("etc/file", "outside/file")])
 def test_a_symlink_that_is_swapped_in_after_the_check_is_not_followed(
-    swapped: str, target: str, host: dict[str, Any], tmp_path: Path
+    swapped: str, target: str, host: dict[str, Any], public_path: Path
 ) -> None:
-    write_files(tmp_path, {"outside/file": "host"})
-    root = write_files(tmp_path / "root", {"etc/file": "inside"})
+    write_files(public_path, {"outside/file": "host"})
+    root = write_files(public_path / "root", {"etc/file": "inside"})
+    for directory in (root, root / "etc"):
+        directory.chmod(0o777)
     # The container wins the race: the swap happens right after the test for a symlink.
-    swap = f"mv {root}/{swapped} {root}/old; ln -s {tmp_path}/{target} {root}/{swapped}"
-    late = f'is_link() {{ [ -L "$1" ] && return; [ "$part" != {Path(swapped).name} ] || {{ {swap}; }}; false; }}\n'
-    script = late + READ_INSIDE.replace('[ -L "$entry" ]', 'is_link "$entry"') + "read_inside $container /etc/file 10"
-    (done,) = run_beside(root, [script], **host)
+    swap = f"mv {root}/{swapped} {root}/old; ln -s {public_path}/{target} {root}/{swapped}"
+    late = f'{{ [ -L "$entry" ] || {{ [ "$part" != {Path(swapped).name} ] || {{ {swap}; }}; false; }}; }}'
+    (done,) = run_beside(root, [read_inside("/etc/file", UNPRIVILEGED.replace('[ -L "$entry" ]', late))], **host)
     assert (root / swapped).is_symlink()
     assert (done.returncode, done.stdout) == (1, "")
+
+
+def test_a_file_that_only_the_containers_root_may_read_is_denied(host: dict[str, Any], tmp_path: Path) -> None:
+    root = write_files(tmp_path / "root", {"file": "private", "directory/file": "private"})
+    (root / "file").chmod(0o600)
+    (root / "directory").chmod(0o700)
+    done = run_beside(root, [read_inside(path) for path in ("/file", "/directory/file", "/missing")], **host)
+    assert [(one.returncode, one.stdout) for one in done] == [(DENIED_STATUS, ""), (DENIED_STATUS, ""), (1, "")]
 
 
 VIRTUAL_SERVER = "virtual_server 10.0.0.1 80 {\n}\n"
@@ -122,7 +135,7 @@ def test_the_configuration_of_an_ipvs_owner_comes_from_its_container_only(
     write_files(tmp_path, {"outside": text})
     root = write_files(tmp_path / "root", {"real": text, file: "-> /real" if inside else f"-> {tmp_path}/outside"})
     # Without nsenter the script does not run ipvsadm, which would load ip_vs into this machine's kernel.
-    functions = READ_INSIDE + define_readers(FILTER, 100_000) + _READ_KEEPALIVED
+    functions = UNPRIVILEGED + define_readers(FILTER, 100_000) + _READ_OWNERS
     script = f"nsenter() {{ :; }}; tables=$container SAMPLE=1\n{functions}{_READ_SETTINGS}"
     (done,) = run_beside(root, [script], program=program)
     assert bool(re.search(rf"^(owner|excluded) \d+ {line}$", done.stdout, re.MULTILINE)) is inside

@@ -92,9 +92,9 @@ def test_a_name_resolves_as_the_c_library_in_the_container_resolves_it(
     assert [re.findall(r"(\S+) +STREAM", one.stdout) for one in inside] == list(found.values())
 
 
-def test_a_host_with_only_busybox_resolves_the_names_of_a_container(tmp_path: Path) -> None:
-    root = write_files(tmp_path / "root", {"etc/hosts": HOSTS, "etc/resolv.conf": CONF})
-    path = install_busybox(tmp_path / "bin")
+def test_a_host_with_only_busybox_resolves_the_names_of_a_container(public_path: Path) -> None:
+    root = write_files(public_path / "root", {"etc/hosts": HOSTS, "etc/resolv.conf": CONF})
+    path = install_busybox(public_path / "bin")
     found = resolve(root, "db", "cache", "nobody", shell=[f"{path}/sh"], path=path)
     assert found == {"db": ["127.0.1.1"], "cache": ["127.0.2.1"], "nobody": []}
 

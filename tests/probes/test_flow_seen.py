@@ -13,6 +13,7 @@ from bot.core.path.flow import Flow, ask_about
 from bot.core.visit.probe import Reading
 from bot.core.visit.scripts import read_script
 from bot.probes import flow_seen
+from bot.probes._unprivileged import UNPRIVILEGED
 from bot.probes.flow_seen import PROBE, FlowListener, parse
 
 pytestmark = pytest.mark.skipif(
@@ -31,7 +32,7 @@ for port in (7001, 7002):
     datagrams = socket.socket(socket.AF_INET, socket.SOCK_DGRAM); datagrams.bind(("0.0.0.0", port))
     globals()[f"open{port}"] = servers, client, datagrams
 print(json.dumps([subprocess.run(words, stdout=subprocess.PIPE, text=True, check=True).stdout
-                  for words in json.loads(sys.argv[1])]))
+                  for words in json.load(sys.stdin)]))
 """
 
 
@@ -42,8 +43,8 @@ def test_who_listens_is_found_and_nobody_else() -> None:
         [*shell, "-c", ss + ask_about(PROBE, Flow(to="127.0.0.1", port=7001, protocol=protocol)).script]
         for protocol, ss, shell in asked
     ]
-    words = ["unshare", "-n", sys.executable, "-c", SERVERS, json.dumps(scripts)]
-    told = json.loads(subprocess.run(words, stdout=subprocess.PIPE, check=True, timeout=60).stdout)
+    words = ["unshare", "-n", sys.executable, "-c", SERVERS]
+    told = json.loads(subprocess.check_output(words, input=json.dumps(scripts), text=True, timeout=60))
     expected = {
         "tcp": [
             FlowListener(address="127.0.0.1", waiting=1, limit=5),
@@ -57,13 +58,15 @@ def test_who_listens_is_found_and_nobody_else() -> None:
 
 
 @pytest.mark.parametrize("shell", [words for words in ("sh", "busybox sh") if shutil.which(words.split()[0])])
-def test_names_are_searched_only_in_files_that_every_user_can_read(tmp_path: Path, shell: str) -> None:
-    (tmp_path / "app/private").mkdir(parents=True)
+def test_names_are_searched_only_in_files_that_every_user_can_read(public_path: Path, shell: str) -> None:
+    (public_path / "app/private").mkdir(parents=True)
     for name, mode in {"app/open": 0o644, "app/closed": 0o640, "app/private/open": 0o644, "shadow": 0o640}.items():
-        (tmp_path / name).write_text(f"{name}\n")
-        (tmp_path / name).chmod(mode)
-    (tmp_path / "app").chmod(0o755)
-    (tmp_path / "app/private").chmod(0o700)
-    script = read_script(flow_seen.__name__, "flow_seen.compare_names.sh").replace('"/etc/$2"', f'"{tmp_path}/$2"')
+        (public_path / name).write_text(f"{name}\n")
+        (public_path / name).chmod(mode)
+    (public_path / "app").chmod(0o755)
+    (public_path / "app/private").chmod(0o700)
+    script = UNPRIVILEGED + read_script(flow_seen.__name__, "flow_seen.compare_names.sh").replace(
+        '"/etc/$program"', f'"{public_path}/$program"'
+    )
     script += "read_settings 0 app; read_settings 0 shadow"
     assert subprocess.check_output([*shell.split(), "-c", script], text=True) == "app/open\n"

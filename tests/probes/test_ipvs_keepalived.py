@@ -6,11 +6,11 @@ from pathlib import Path
 import pytest
 
 from bot.core.visit.probe import Reading
-from bot.probes._container_files import READ_INSIDE
 from bot.probes._keepalived_files import define_readers
+from bot.probes._unprivileged import UNPRIVILEGED
 from bot.probes.ipvs import IpvsFacts, parse
 from bot.probes.ipvs.keepalived import FILTER
-from bot.probes.ipvs.script import _READ_KEEPALIVED
+from bot.probes.ipvs.script import _READ_OWNERS
 
 TABLE = """\
 4026531840 1 41
@@ -31,8 +31,8 @@ def send(place: Path, files: dict[str, str]) -> str:
     for name, text in files.items():
         (place / name).parent.mkdir(exist_ok=True)
         (place / name).write_text(text)
-    main = 'configuration=$(emit 9 0 "$1/main.conf" 0); print_configuration 1 9'
-    script = READ_INSIDE + define_readers(FILTER, 100_000) + _READ_KEEPALIVED + main
+    main = "DEFAULT_CONFIG=$1/main.conf; print_default_configuration | number_lines 1 9"
+    script = UNPRIVILEGED + define_readers(FILTER, 100_000) + _READ_OWNERS + main
     done = subprocess.run(["sh", "-c", script, "sh", place], capture_output=True, text=True, check=True)
     return done.stdout.replace(str(place), "")
 

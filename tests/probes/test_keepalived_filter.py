@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.probes._container_files import READ_INSIDE
 from bot.probes._keepalived_files import define_readers
+from bot.probes._unprivileged import UNPRIVILEGED
 from bot.probes.keepalived.config import parse_routers
 from bot.probes.keepalived.script import _FILTER
 
@@ -54,7 +54,9 @@ vrrp_instance VI_1
 def test_the_filter_keeps_the_routers_and_nothing_else(awk: str, tmp_path: Path) -> None:
     def send(text: str) -> str:
         (tmp_path / "main").write_text(text)
-        script = f'awk() {{ command {awk} "$@"; }}\n{READ_INSIDE}{define_readers(_FILTER, 9999)}emit 0 0 "$1" 0'
+        choose_awk = f"READ_KEEPALIVED_FILES='awk() {{ command {awk} \"$@\"; }}; '$READ_KEEPALIVED_FILES\n"
+        readers = UNPRIVILEGED + define_readers(_FILTER, 9999) + choose_awk
+        script = f"{readers}DEFAULT_CONFIG=$1; print_default_configuration"
         return subprocess.check_output(["sh", "-c", script, "sh", tmp_path / "main"], text=True).partition("\n")[2]
 
     sent = send(CONFIGURATION)

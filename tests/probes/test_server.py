@@ -1,5 +1,6 @@
 """The backlog that a server asks for is read from its configuration, for the right socket."""
 
+import os
 import shutil
 import subprocess
 import sys
@@ -7,7 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from bot.probes._server import MAX_STATEMENTS, PRINT_SERVER_CONFIG, UNLIMITED, describe_server, split_server_configs
+from bot.probes._server import (
+    MAX_STATEMENTS,
+    PRINT_SERVER_CONFIG,
+    UNLIMITED,
+    Server,
+    describe_server,
+    split_server_configs,
+)
 
 NAMED = "import sys; open('/proc/self/comm', 'w').write(sys.argv[1]); print(flush=True); sys.stdin.read()"
 SHELLS = [shell for shell in (["dash"], ["bash"], ["busybox", "sh"]) if shutil.which(shell[0])]
@@ -77,3 +85,42 @@ def test_the_name_of_the_working_directory_is_not_run(tmp_path: Path, shell) -> 
         printed = subprocess.run([*shell, "-c", script], capture_output=True, text=True, check=True).stdout
     assert not (tmp_path / "marker").exists()
     assert ":1:backlog = 64" in printed
+
+
+def read_config(directory: Path, *argv: str, **options) -> str:
+    """What the host prints for a process with this name and these arguments."""
+    (directory / "named.py").write_text(NAMED)
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
+    with subprocess.Popen(["/usr/bin/python3", "-IS", "named.py", *argv], cwd=directory, **pipes, **options) as server:
+        server.stdout.readline()
+        script = f"{PRINT_SERVER_CONFIG}print_server_config {server.pid}"
+        return subprocess.check_output(["sh", "-c", script], text=True)
+
+
+def describe(printed: str, process: str) -> Server:
+    _, configs = split_server_configs(printed)
+    return describe_server({"pid": next(iter(configs)), "process": process}, "0.0.0.0:80", None, configs, {})["server"]
+
+
+def test_only_addresses_and_backlog_settings_leave_the_host(tmp_path: Path) -> None:
+    (tmp_path / "a\nb.conf").write_text(
+        "[s3cret]\nbind :80 ssl psk s3cret backlog 7\nset backlog_token s3cret\nbackend s3cret\ninclude s3cret\n"
+    )
+    printed = read_config(tmp_path, "haproxy", "-f", "a\nb.conf")
+    assert "s3cret" not in printed
+    assert (describe(printed, "haproxy").backlog, describe(printed, "haproxy").source) == (7, f"{tmp_path}/a?b.conf:2")
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="needs root to start a process of another user")
+def test_a_file_that_the_servers_user_may_not_read_leaves_the_backlog_unknown(public_path: Path) -> None:
+    (public_path / "gunicorn.conf.py").write_text("backlog = 64\n")
+    assert describe(read_config(public_path, "gunicorn", user=4242), "gunicorn").backlog == 64
+    (public_path / "gunicorn.conf.py").chmod(0o600)
+    assert describe(read_config(public_path, "gunicorn", user=4242), "gunicorn").backlog is None
+
+
+def test_the_owner_can_turn_the_read_off(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (tmp_path / "limits").write_text("deny configuration\n")
+    monkeypatch.setenv("NETDIAG_LIMITS", str(tmp_path / "limits"))
+    server = describe(read_config(tmp_path, "gunicorn", "--backlog=77"), "gunicorn")
+    assert (server.backlog, "`deny configuration`" in server.not_read) == (None, True)

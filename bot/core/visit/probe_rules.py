@@ -17,7 +17,8 @@ _WRITES = re.compile(
     r"|(?<!nf-call-)ip6?tables(?!\S*-save\b)|ethtool\s+-[A-RT-Z]"
     r"|nft\s[^|;\n]*\b(add|create|insert|replace|delete|destroy|flush|reset|rename)\b"
     r"|nft\s([^|;\n]*\s)?(-\w*f|--file)\b"
-    r"|systemctl\s+(start|stop|restart|reload|kill|mask|enable|disable)|kill\s|pkill|killall|reboot|rm\s|mv\s|cp\s|tee\b"
+    r"|systemctl\s+(start|stop|restart|reload|kill|mask|enable|disable)|pkill|killall|reboot|rm\s|mv\s|cp\s|tee\b"
+    r'|kill\s(?!"\$timer"|-KILL 0;)'  # the time limit of an unprivileged script ends only its own processes
     r"|dd\s+\w+=|mkdir|touch\s|chmod|chown|truncate|tcpdump|nstat)"
 )
 """Commands that a visit must never contain, because they change the host or load kernel modules."""

@@ -22,6 +22,7 @@ from bot.core.visit.probe import (
 )
 from bot.core.visit.units import PerSecond, Seconds
 from bot.probes._text import InNamespace, explain_barred, require_evidence, split_barred
+from bot.probes._unprivileged import split_not_read
 from bot.probes.ipvs import tables as _ipvs
 from bot.probes.ipvs.index import ReadingsIndex
 from bot.probes.ipvs.keepalived import ConfiguredServer, LvsConfig
@@ -219,7 +220,8 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> IpvsFacts:
         )
     if readings[0].text.strip() == "absent":
         raise NoEvidence("IPVS was loaded during the visit: run the diagnosis again")
-    texts = [split_barred(reading.text) for reading in readings]
+    first_text, not_read = split_not_read(readings[0].text)
+    texts = [split_barred(text) for text in (first_text, *(reading.text for reading in readings[1:]))]
     looks = [parse_reading(text) for text, _ in texts]
     last = looks[-1]
     barred = [last.ids[int(pid)] for _, pids in texts for pid in pids if int(pid) in last.ids]
@@ -241,7 +243,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> IpvsFacts:
         drained=[one for one in real_servers if one.weight == 0],
         members=_collect_members(last, real_servers),
         left_flows=_list_left_flows(last, labels, tables),
-        unseen=explain_barred("the IPVS settings and addresses", barred, names),
+        unseen=explain_barred("the IPVS settings and addresses", barred, names) + not_read,
     )
 
 

@@ -26,27 +26,7 @@ if [ "$SAMPLE" = 1 ]; then
     while IFS=/ read -r _ _ pid device; do
       case $device in *kube-ipvs0:) echo "owner $pid kube-proxy" ;; *) echo "owner $pid kube-router" ;; esac
     done
-  printf '%s\n' /proc/[0-9]*/comm | xargs grep -sxHE 'keepalived|ldirectord|kube-router|kube-proxy' | head -n 40 |
-    while IFS=: read -r file name; do
-      pid=${file#/proc/}; pid=${pid%/comm}
-      [ "$name" != keepalived ] || read_virtual_servers "$pid" || continue
-      for table in $tables; do
-        # processes in one namespace share its /proc/PID/net files, and comparing those needs no privileges
-        [ "/proc/$pid/net/dev" -ef "/proc/$table/net/dev" ] || continue
-        echo "owner $table $name"
-        [ "$name" != keepalived ] || print_configuration "$table" "$pid"
-        [ "$name" = kube-proxy ] || continue
-        # addresses that it is configured to exclude, on its command line or in its configuration file
-        words=$(tr '\0' '\n' <"/proc/$pid/cmdline")
-        file=$(printf '%s\n' "$words" | sed -n 's/^--config=//p')
-        {
-          printf '%s\n' "$words" | sed -n 's/^--ipvs-exclude-cidrs=//p' | tr ',' '\n'
-          read_inside "$pid" "$file" 1000000 |
-            sed -n '/excludeCIDRs:/,/^ *[A-Za-z]*:.*/p; s/.*excludeCIDRs: *\[\(.*\)\].*/\1/p' |
-            tr ',' '\n' | tr -d '" -'
-        } | grep -xE '[0-9a-fA-F.:]+/[0-9]+' | head -n 64 | while read -r block; do echo "excluded $table $block"; done
-      done
-    done
+  print_owners
   if [ -e /run/docker/netns/ingress_sbox ]; then
     # shellcheck disable=SC2154 # set by other parts of the program: rows
     printf '%s\n' "$rows" | awk -F/ '/:FWM /  && !($3 in told) { told[$3]; print "owner", $3, "docker swarm" }'

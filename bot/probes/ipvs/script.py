@@ -6,9 +6,9 @@ addresses and the table's owner are read only in the first sample.
 
 from bot.core.visit.probe import Gather
 from bot.core.visit.scripts import read_script
-from bot.probes._container_files import READ_INSIDE
 from bot.probes._keepalived_files import define_readers
 from bot.probes._text import BARRED, SHOW_NETNS, list_namespace_files, require_tools
+from bot.probes._unprivileged import UNPRIVILEGED
 from bot.probes.ipvs import keepalived
 
 MAX_TESTED_SERVERS = 8
@@ -19,7 +19,7 @@ Entries are in hash order, so the first ones are a fair sample."""
 MAX_SECONDS = 3
 """Time limit for reading the connections of one table."""
 
-_READ_KEEPALIVED = read_script(__name__, "read_keepalived.sh")
+_READ_OWNERS = read_script(__name__, "read_owners.sh", READ_EXCLUDED=read_script(__name__, "read_excluded.sh"))
 _READ_SETTINGS = read_script(__name__, "read_settings.sh")
 _FIND_TABLES = 'function ipvs() { if (ROWS["/proc/net/ip_vs"]) ask("tables"); else say("absent") }\n'
 
@@ -30,13 +30,13 @@ def write_script(connections: int = MAX_CONNECTIONS) -> str:
     return (
         require_tools("grep", "awk", "cat")
         + BARRED
-        + READ_INSIDE
+        + UNPRIVILEGED
         + SHOW_NETNS
         + list_namespace_files("ip_vs")
         + read_script(__name__, "read_tables.sh")
         + read_script(__name__, "count_connections.sh", MAX_CONNECTIONS=connections, MAX_SECONDS=MAX_SECONDS)
         + define_readers(keepalived.FILTER, 2_000_000)
-        + _READ_KEEPALIVED
+        + _READ_OWNERS
         + _READ_SETTINGS
         + read_script(__name__, "test_servers.sh", MAX_TESTED_SERVERS=MAX_TESTED_SERVERS)
     )

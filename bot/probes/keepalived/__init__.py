@@ -12,6 +12,7 @@ from bot.core.visit.probe import DENIED, Cost, JoinedFacts, NoEvidence, PartialF
 from bot.core.visit.units import ClockTicks, Seconds, Share
 from bot.probes._cgroup import parse_cgroup
 from bot.probes._text import InNamespace, measure_seconds, parse_number, parse_start_time, require_evidence
+from bot.probes._unprivileged import split_not_read
 from bot.probes.keepalived.config import VirtualRouter, parse_routers
 from bot.probes.keepalived.reading import (
     KeepalivedReading,
@@ -125,7 +126,10 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedFacts:
         return KeepalivedFacts(running=False, seconds=seconds, steal=0.0, cpu_pressure=0.0, instances=[])
     require_evidence(seen, "netns")
     seconds = measure_seconds(readings)
-    first, last = parse_reading(readings[0].text), parse_reading(readings[-1].text)
+    first_text, not_read = split_not_read(readings[0].text)
+    if not_read:
+        raise NoEvidence(not_read[0])
+    first, last = parse_reading(first_text), parse_reading(readings[-1].text)
     parents = {pid: parse_number(fields[1]) for pid, (_, fields) in first.stats.items()}
     daemons = [pid for pid in first.stats if parents[pid] not in first.stats]
     unread = {pid: why for pid in daemons if (why := _explain_unread(pid, first))}
@@ -154,7 +158,7 @@ def _explain_unread(daemon: int, look: KeepalivedReading) -> str:
     if look.spaces and daemon not in look.spaces:
         return f"the network namespace of keepalived[{daemon}] cannot be entered: {DENIED}"
     if files is None:
-        return f"the configuration of keepalived[{daemon}] was not found"
+        return f"the configuration of keepalived[{daemon}] was not found, or is not readable without privileges"
     if not any(text.strip() for text in files.values()):
         return f"the configuration {sanitize_text(look.main[daemon])} of keepalived[{daemon}] could not be read"
     return ""

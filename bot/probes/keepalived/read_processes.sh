@@ -55,6 +55,7 @@ while [ $# -ge 2 ]; do
   shift 2
 done
 [ "$SAMPLE" = 1 ] || exit 0
-for pid in $pids; do emit_configuration "$pid"; done
-[ -n "$pids" ] || emit 0 0 "$DEFAULT_CONFIG" 0
+may_read configuration || exit 0
+for pid in $pids; do print_running_configuration "$pid"; done
+[ -n "$pids" ] || print_default_configuration
 :

@@ -1,0 +1,23 @@
+# Reduces a server's configuration to its sections, addresses and backlog settings, and prints "include PATTERN" lines.
+#
+# Only the words that decide the backlog are kept, because the rest of a statement may be a secret.
+
+function matched(text, pattern) { return match(text, pattern) ? substr(text, RSTART, RLENGTH) : "" }
+function reduce(text,   head) {
+  if (text ~ /^\[/) return "["
+  if (text ~ /^(frontend|backend|defaults|global)( |$)/) return matched(text, "^[a-z]+")
+  if ((head = matched(text, "^(tcp-backlog|listen[.]backlog|backlog|maxconn)[ =]+-?[0-9]+")) != "") return head
+  head = matched(text, "^(listen|bind|port|unixsocket)[ =]+[^ ]+")
+  if (head == "") return substr(matched(text, " backlog=-?[0-9]+"), 2) # nginx's directive may continue on this line
+  return substr(head, 1, 200) matched(text, " backlog[ =]+-?[0-9]+") matched(text, " maxconn +[0-9]+")
+}
+/^[ \t]*;/ { next }
+{
+  sub(/#.*/, ""); gsub(/[\t\r"']/, " ")
+  count = split($0, statement, /[;}{]/)
+  for (i = 1; i <= count; i++) {
+    text = statement[i]; sub(/^ +/, "", text); sub(/ +$/, "", text)
+    if (sub(/^include[ =]+/, "", text)) print "include " text
+    else if ((text = reduce(text)) != "") print ENVIRON["printable"] ":" NR ":" text
+  }
+}

@@ -1,0 +1,57 @@
+# Defines print_owners, which prints the programs that manage each IPVS table, and their configuration.
+# shellcheck disable=SC2154 # set by other parts of the program: tables, process_parent, process_uid
+
+# Any process can take the name of such a program, so it only counts if it could change the table.
+may_manage() { # pid, pid of the namespace's first process
+  # Processes in one namespace share its /proc/PID/net files, and comparing those needs no privileges.
+  [ "/proc/$1/net/dev" -ef "/proc/$2/net/dev" ] && read_process_ids "$2" || return
+  namespace_uid=$process_uid
+  read_process_ids "$1" || return
+  case $process_uid in 0 | "$namespace_uid") return 0 ;; esac
+  # Bit 12 of CapEff is CAP_NET_ADMIN.
+  [ "/proc/$1/ns/user" -ef /proc/self/ns/user ] && grep -qE '^CapEff:.*[13579bdf]...$' "/proc/$1/status"
+}
+
+number_lines() { # table, pid; its input is keepalived's configuration
+  awk -v of="$1 $2" '
+    sub(/^-- file [0-9]+ /, "") { print "file", of, $0; line = 0; next }
+    { line++ }
+    NF && ++printed > 20000 { print "line", of, line, "unresolved"; exit }
+    NF { print "line", of, line, $0 }'
+}
+
+# Only keepalived's parent process is read, and only if it has virtual servers: many run VRRP alone.
+print_keepalived() { # table, pid
+  read_process_ids "$2" && ! grep -sqx keepalived "/proc/$process_parent/comm" || return 0
+  may_read configuration || return 0
+  configuration=$(print_running_configuration "$2")
+  [ -n "$configuration" ] || { echo 'not-read configuration private'; return; }
+  printf '%s\n' "$configuration" | grep '^virtual_server' >/dev/null || return 0
+  echo "owner $1 keepalived"
+  printf '%s\n' "$configuration" | number_lines "$1" "$2"
+}
+
+print_kube_proxy() { # table, pid
+  echo "owner $1 kube-proxy"
+  may_read configuration || return 0
+  run_as_process "$2" "$READ_EXCLUDED" | grep -xE '[0-9a-fA-F.:]+/[0-9]+' | head -n 64 |
+    while read -r network; do echo "excluded $1 $network"; done
+}
+
+print_owners() {
+  printf '%s\n' /proc/[0-9]*/comm | xargs grep -sxHE 'keepalived|ldirectord|kube-router|kube-proxy' | {
+    owners=0
+    while [ $owners -lt 40 ] && IFS=: read -r file program; do
+      pid=${file#/proc/}; pid=${pid%/comm}
+      for table in $tables; do
+        may_manage "$pid" "$table" || continue
+        owners=$(( owners + 1 ))
+        case $program in
+          keepalived) print_keepalived "$table" "$pid" ;;
+          kube-proxy) print_kube_proxy "$table" "$pid" ;;
+          *) echo "owner $table $program" ;;
+        esac
+      done
+    done
+  }
+}

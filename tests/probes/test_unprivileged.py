@@ -1,0 +1,156 @@
+"""Scripts that handle other users' names run with those users' rights, within limits, in every shell."""
+
+import os
+import shlex
+import shutil
+import subprocess
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from pathlib import Path
+
+import pytest
+
+from bot.probes._unprivileged import CANNOT_DROP, DENIED_STATUS, MAX_BYTES, NOBODY, UNPRIVILEGED, split_not_read
+from tests.probes.container import SYSTEM_PATH, install_busybox, needs_container
+
+pytestmark = needs_container
+USER, OTHER = 4242, 4343
+AS_USER = ["setpriv", "--reuid", str(USER), "--regid", str(OTHER), "--clear-groups"]
+# Hides util-linux's setpriv in a private mount namespace, so that the nsenter of busybox is used.
+WITHOUT_SETPRIV = ["unshare", "--mount", "sh", "-c", 'mount --bind /dev/null /usr/bin/setpriv && exec "$@"', "sh"]
+IDS = "'echo $(id -u) $(id -G)'"
+Run = Callable[..., "subprocess.CompletedProcess[str]"]
+
+
+@pytest.fixture(params=["dash", "bash", "busybox"])
+def run(request: pytest.FixtureRequest, public_path: Path) -> Run:
+    path, shell = SYSTEM_PATH, [f"/bin/{request.param}"]
+    if request.param == "busybox":
+        path = install_busybox(public_path / "bin")
+        shell = [*WITHOUT_SETPRIV, "env", f"PATH={path}", f"{path}/sh"]
+
+    def run_script(script: str, *arguments: object, **variables: str) -> "subprocess.CompletedProcess[str]":
+        argv = [*shell, "-c", UNPRIVILEGED + script, "sh", *map(str, arguments)]
+        environment = {"PATH": SYSTEM_PATH, **variables}
+        return subprocess.run(argv, env=environment, input="", capture_output=True, text=True, timeout=60, check=False)
+
+    return run_script
+
+
+@pytest.fixture
+def start() -> Iterator[Callable[..., int]]:
+    """Start `cat` by some command, and return its pid once it runs."""
+    with ExitStack() as stack:
+
+        def start_process(*argv: object, cwd: Path = Path("/")) -> int:
+            pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
+            process = stack.enter_context(subprocess.Popen(list(map(str, argv)), cwd=cwd, bufsize=0, **pipes))
+            process.stdin.write(b"\n")
+            assert process.stdout.readline() == b"\n"
+            return process.pid
+
+        yield start_process
+
+
+def create(path: Path, owner: int, mode: int, text: str | None = None) -> Path:
+    if text is None:
+        path.mkdir()
+    else:
+        path.write_text(text)
+    os.chown(path, owner, 0)
+    path.chmod(mode)
+    return path
+
+
+def test_a_script_inherits_no_capabilities_variables_or_descriptors(run: Run) -> None:
+    script = "grep CapPrm /proc/self/status; echo ${SECRET:-none}; for n in 3 4 5 6 9; do ls /proc/$$/fd/$n; done"
+    done = run(f"exec 3>&1 4>&1 5>&1 6>&1 9>&1; run_as_nobody {shlex.quote(script)}", SECRET="x")
+    assert done.stdout.split() == ["CapPrm:", "0" * 16, "none"]
+
+
+def test_the_reader_of_roots_files_has_no_capabilities() -> None:
+    script = UNPRIVILEGED + "run_as_owner /etc/passwd 'id -u; grep -E \"CapPrm|NoNewPrivs\" /proc/self/status'"
+    printed = subprocess.check_output(["sh", "-c", script], text=True)
+    assert printed.split() == ["0", "CapPrm:", "0" * 16, "NoNewPrivs:", "1"]
+
+
+def test_a_script_is_limited_in_time_memory_output_and_files(run: Run, public_path: Path) -> None:
+    assert run("run_as_nobody 'kill -STOP $$'").returncode == 128 + 9
+    assert len(run("run_as_nobody yes").stdout) == MAX_BYTES
+    assert run("run_as_nobody 'ulimit -v'").stdout.strip().isdecimal()
+    file = create(public_path / "file", NOBODY, 0o600, "")
+    run("run_as_nobody 'echo text >>$1' $1", file)
+    assert not file.read_text()
+
+
+def test_a_process_is_read_as_its_user_with_its_arguments_and_directory(run: Run, start, public_path: Path) -> None:
+    directory = create(public_path / "a -exec *\n", USER, 0o700)
+    create(directory / "own\nfile", USER, 0o600, "own")
+    pid = start(*AS_USER, "cat", "-", "/dev/null", "own\nfile", cwd=directory)
+    script = 'read_arguments; restore_line_breaks "$(option_values /dev/null)"; with_file "$restored" cat'
+    assert run(f"run_as_process {pid} {IDS}").stdout == f"{USER} {OTHER}\n"
+    assert run(f"run_as_process {pid} {shlex.quote(script)}").stdout == "own"
+
+
+def test_a_setuid_program_does_not_count_as_root(run: Run, start, public_path: Path) -> None:
+    """sudo makes its real uid 0 too, while it waits for a password."""
+    program = Path(shutil.copy("/bin/cat", public_path / "keepalived"))
+    assert run(f"run_as_process {start(program)} 'id -u'").stdout == "0\n"
+    program.chmod(0o4755)
+    assert run(f"run_as_process {start(program)} 'id -u'").stdout == f"{NOBODY}\n"
+
+
+def test_only_regular_files_that_the_user_may_read_are_opened(run: Run, start, public_path: Path) -> None:
+    create(public_path / "private", 0, 0o600, "secret")
+    create(public_path / "closed", 0, 0o700)
+    (public_path / "link").symlink_to("private")
+    (public_path / "zero").symlink_to("/dev/zero")
+    os.mkfifo(public_path / "fifo", 0o644)
+    pid = start(*AS_USER, "cat", cwd=public_path)
+    expected = dict.fromkeys(("private", "link", "closed/a/b"), DENIED_STATUS) | dict.fromkeys(
+        ("zero", "fifo", "a/b"), 1
+    )
+    done = {name: run(f"run_as_process {pid} 'with_file $1 cat' {name}") for name in expected}
+    assert {name: one.returncode for name, one in done.items()} == expected
+    assert not any(one.stdout for one in done.values())
+
+
+@pytest.mark.parametrize(
+    ("directory", "file_owner", "reader"),
+    [
+        ((0, 0o755), 0, 0),
+        ((0, 0o755), USER, USER),
+        ((USER, 0o755), 0, USER),
+        ((USER, 0o755), OTHER, USER),
+        ((0, 0o775), 0, NOBODY),
+        ((0, 0o1777), 0, NOBODY),
+        ((0, 0o1775), USER, USER),
+    ],
+)
+def test_a_listed_file_is_read_as_whoever_controls_it(run: Run, public_path: Path, directory, file_owner, reader):
+    file = create(create(public_path / "-a b\n", *directory) / "-c\n*", file_owner, 0o644, "text")
+    done = run(f'run_as_owner "$1" {IDS}; run_as_owner "$1" \'with_file "$1" cat\'', file)
+    assert done.stdout == f"{reader} {NOBODY}\ntext"
+
+
+@pytest.mark.parametrize("path", ["link", "linked-directory/private", "real"])
+def test_root_follows_no_symlink_and_lists_no_directory(run: Run, public_path: Path, path: str) -> None:
+    create(create(public_path / "real", 0, 0o755) / "private", 0, 0o600, "secret")
+    (public_path / "link").symlink_to("real/private")
+    (public_path / "linked-directory").symlink_to("real")
+    assert run("run_as_owner $1 'id -u'", public_path / path).stdout == f"{NOBODY}\n"
+
+
+def test_a_host_that_cannot_drop_privileges_reads_nothing_and_says_so(public_path: Path) -> None:
+    for tool in ("sh", "env", "setsid", "grep", "head", "sleep", "true"):
+        (public_path / tool).symlink_to(shutil.which(tool))
+    script = f"PATH={public_path}\n{UNPRIVILEGED}may_read logs; run_as_nobody 'echo ran'"
+    done = subprocess.run([*WITHOUT_SETPRIV, "sh", "-c", script], capture_output=True, text=True, check=False)
+    assert (done.returncode, split_not_read(done.stdout)) == (125, ("", [f"logs were not read: {CANNOT_DROP}"]))
+
+
+def test_the_owner_can_deny_one_kind_of_read(run: Run, tmp_path: Path) -> None:
+    (tmp_path / "limits").write_bytes(b"allow read\r\n# deny logs\r\n deny\tconfiguration # audit\r\n")
+    done = run("may_read logs && ! may_read configuration", NETDIAG_LIMITS=str(tmp_path / "limits"))
+    reason = "configuration files were not read: the host's limits have the line `deny configuration`"
+    assert (done.returncode, split_not_read(done.stdout)) == (0, ("", [reason]))
