@@ -88,6 +88,7 @@ nav:
       - contributing/extending.md
       - contributing/lab.md
       - contributing/host-scripts.md
+      - contributing/privileges.md
       - contributing/change-protocol.md
       - contributing/internals.md
       - benchmarks.md

@@ -44,6 +44,7 @@ from bot.probes._text import (
     require_tools,
     split_barred,
 )
+from bot.probes._unprivileged import UNPRIVILEGED, split_not_read
 
 if TYPE_CHECKING:
     from bot.app.this_machine import terminal_actor
@@ -69,6 +70,7 @@ _ON_FIRST_USE = {
 __all__ = [
     "BARRED",
     "NONE",
+    "UNPRIVILEGED",
     "Action",
     "App",
     "Command",
@@ -129,6 +131,7 @@ __all__ = [
     "run_coroutine",
     "select_hosts",
     "split_barred",
+    "split_not_read",
     "terminal_actor",
 ]
 

@@ -1,28 +1,7 @@
 """Runs the part of a probe that handles names which users or containers choose, without root's privileges.
 
-A quoting mistake in such a part then gives a user only the rights that they already had. The shell
-functions take a constant script, run it with `sh`, and return its output and exit status:
-
-- `run_as_process PID SCRIPT [ARGUMENT…]` runs it as the user of that process, or as nobody if the process has another
-  root directory. Its input is the command line of the process, and it starts in the same working directory.
-- `run_as_owner PATH SCRIPT [ARGUMENT…]` runs it as the user who controls a path from a directory listing. It starts in
-  the parent directory, and its first argument is `./NAME`.
-- `run_as_nobody SCRIPT [ARGUMENT…]` runs it as nobody, with the caller's input.
-
-The status is 125 if the script could not be started, and 137 if it ran out of time. It has no capabilities, cannot
-write to a file, and gets none of the caller's variables. The other user can tamper with it, so the caller must
-treat its output as that user's text, and label each line with where it came from.
-
-The script can call:
-
-- `with_file PATH COMMAND…`, which runs the command with a regular file as its input. For a process, the path means what
-  it means to that process, and no symlink leads out of its root. Patterns for such files begin with `"$root"`.
-  The status is 1 if there is no regular file, and `$DENIED` (13) if the user may not read it.
-- `read_arguments`, then `option_values PATTERN` and `restore_line_breaks VALUE`, to search the command line.
-- `make_absolute PATH` and `make_printable NAME`, which set `$absolute` and `$printable`.
-
-A probe first calls `may_read logs`, `may_read configuration` or `may_read files`. That fails if the host's owner has
-turned such reads off, or if the host cannot drop privileges, and prints a line for `split_not_read`.
+A quoting mistake in such a part then gives a user only the rights that they already had.
+`docs/contributing/privileges.md` describes the shell functions, and the rules for using them.
 """
 
 import re

@@ -1,4 +1,4 @@
-# Functions that run a script without privileges. `_unprivileged.py` describes how to use them.
+# Functions that run a script without privileges. docs/contributing/privileges.md describes how to use them.
 
 # shellcheck disable=SC2034 # read by the probes: process_parent
 read_process_ids() { # pid or "self"; sets $process_parent, $process_uid, $process_euid and $process_gid

@@ -1,6 +1,7 @@
 """Scripts that handle other users' names run with those users' rights, within limits, in every shell."""
 
 import os
+import runpy
 import shlex
 import shutil
 import subprocess
@@ -10,6 +11,8 @@ from pathlib import Path
 
 import pytest
 
+from bot.core.visit.probe import Reading
+from bot.core.visit.probe_rules import find_host_change
 from bot.probes._unprivileged import CANNOT_DROP, DENIED_STATUS, MAX_BYTES, NOBODY, UNPRIVILEGED, split_not_read
 from tests.probes.container import SYSTEM_PATH, install_busybox, needs_container
 
@@ -154,3 +157,18 @@ def test_the_owner_can_deny_one_kind_of_read(run: Run, tmp_path: Path) -> None:
     done = run("may_read logs && ! may_read configuration", NETDIAG_LIMITS=str(tmp_path / "limits"))
     reason = "configuration files were not read: the host's limits have the line `deny configuration`"
     assert (done.returncode, split_not_read(done.stdout)) == (0, ("", [reason]))
+
+
+def test_the_guides_example_reads_only_what_the_process_may_read(start, public_path: Path) -> None:
+    guide = Path(__file__).parents[2].joinpath("docs/contributing/privileges.md").read_text()
+    example = public_path / "shop_plugin.py"
+    example.write_text(guide.partition("```python\n")[2].partition("```")[0])
+    probe = runpy.run_path(str(example))["PROBE"]
+    (public_path / "shop").symlink_to("/bin/sh")
+    pids = {}
+    for owner in (USER, 0):
+        file = create(public_path / f"of {owner}\n", owner, 0o600, "workers = 8\n")
+        pids[owner] = str(start(*AS_USER, public_path / "shop", "-c", "cat; exit", "--config", file))
+    workers = probe.parse([Reading(subprocess.check_output(["sh", "-c", probe.script], text=True))], {}).workers
+    assert (workers.get(pids[USER]), workers.get(pids[0])) == (8, None)
+    assert not find_host_change(probe.script)
