@@ -175,7 +175,6 @@
 - {program: NETMAP, vars: {plan: 53 10.0.0.1, most: 9}, input: "udp dport 53 counter packets <N>\npartial", output: rule udp dport 53 counter packets <N>}
 - {program: 'listing = 1', input: "1: a b <N> 2 0 <N>\n-\n7 3 socket:[<N>]\n7 4 socket:[<N+1>]", output: holds 7 <N>}
 - {program: function centiseconds, env: {PLAN: unix-watch <N> 0, NEXT_SAMPLE: 0}, input: "", output: ""}
-- {program: '$(NF - 2) == inode', vars: {inode: <N>}, input: "u_str LISTEN 0 <N> /a <N> * 0", output: <N>}
 - {program: 'print inode, owner[inode] }', vars: {inodes: <N>}, input: *descriptors, output: <N> 7}
 - {program: '-?netdev', input: "-netdev\ntap,sndbuf=<N>", output: "-netdev tap,sndbuf=<N>"}
 - {program: /dev/vhost-net, input: 7 <N> /dev/vhost-net, output: opened 7 1}

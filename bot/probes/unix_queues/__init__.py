@@ -2,7 +2,7 @@
 
 The kernel has no counter for a full unix queue: the client's connect() fails with EAGAIN, or blocks. A burst can fill
 and leave a queue within a second, so the probe samples /proc/net/unix throughout the visit. It does so only in network
-namespaces where an application listens on a unix socket.
+namespaces where an application listens on a unix socket. A socket with a line break in its name is not reported.
 """
 
 import re
@@ -76,6 +76,7 @@ class _Row(NamedTuple):
 
 
 _QUEUE = re.compile(r"queue (\d{1,20}) (\d{1,20}) (\d{1,10}) (\d{1,10}) (\d{1,10}) (\d{1,10}) (.+)")
+_UNMANAGED = re.compile(r"unmanaged (\d{1,20})")
 _OWNER = re.compile(r"owner (\d{1,20}) (\d{1,10}) ?(.*)")
 
 
@@ -84,6 +85,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> UnixQueueFacts:
     require_evidence(seen, "netns")
     rows: dict[tuple[str, str], list[_Row]] = {}
     owners: dict[str, dict[str, Any]] = {}
+    unmanaged: set[str] = set()
     configs: ServerConfigs = {}
     for reading in readings:
         text, configs = split_server_configs(reading.text)
@@ -93,11 +95,15 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> UnixQueueFacts:
                 rows.setdefault((queue[1], queue[2]), []).append(_Row(limit, looks, lowest, peak, queue[7]))
             elif owner := _OWNER.fullmatch(line):
                 owners[owner[1]] = _describe_owner(int(owner[2]), owner[3], seen)
+            elif socket := _UNMANAGED.fullmatch(line):
+                unmanaged.add(socket[1])
             else:
                 raise ParseError(f"expected a queue or its owner, got {line[:60]!r}")
+    without_units = {name: facts for name, facts in seen.items() if name != "units"}
     listeners = []
     for (netns, inode), found in rows.items():
         path = sanitize_text(found[-1].path, 120)
+        known = without_units if inode in unmanaged else seen  # its path says nothing about a socket unit
         listeners.append(
             UnixListener(
                 netns=netns,
@@ -107,7 +113,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> UnixQueueFacts:
                 peak=max(row.peak for row in found),
                 lowest=min(row.lowest for row in found) if len(found) == len(readings) else 0,
                 samples=sum(row.looks for row in found),
-                **describe_server(owners.get(inode, {}), path, get_namespaces(seen).get(netns), configs, seen),
+                **describe_server(owners.get(inode, {}), path, get_namespaces(seen).get(netns), configs, known),
             )
         )
     return UnixQueueFacts(listeners=sorted(listeners, key=lambda one: (one.netns, one.local)))
@@ -119,13 +125,15 @@ def _describe_owner(pid: int, process: str, seen: JoinedFacts) -> dict[str, Any]
     return {"pid": pid, "process": sanitize_text(process.strip(), 64), "unit": of_pid.get(str(pid), "")}
 
 
+_COUNT_WAITING = read_script(__name__, "count_waiting.awk", MIN_WAITING=MIN_WAITING)
+
 PROBE = Probe(
     name="unix_queues",
     question="Are connections waiting at a listening unix socket?",
     script=require_tools("awk", "sleep")
     + LIST_DESCRIPTORS
     + PRINT_SERVER_CONFIG
-    + read_script(__name__, "watch.sh", MAX_OWNERS=MAX_OWNERS, MIN_WAITING=MIN_WAITING, LAST_SAMPLE=SAMPLES),
+    + read_script(__name__, "watch.sh", COUNT_WAITING=_COUNT_WAITING, MAX_OWNERS=MAX_OWNERS, LAST_SAMPLE=SAMPLES),
     parse=parse,
     facts=UnixQueueFacts,
     scope=Scope.NETNS,

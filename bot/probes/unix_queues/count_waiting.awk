@@ -1,0 +1,62 @@
+# Samples the queues of the namespaces in $PLAN until the next sample is due.
+# Prints "NAMESPACE INODE LIMIT LOOKS LOWEST PEAK PATH" for each listener at which enough connections waited.
+#
+# A socket's name can imitate rows of /proc/net/unix, and two sockets can have the same name. So that file only shows
+# when it is worth asking ss, which loads unix_diag. If ss cannot answer, the limit is 0, and no fix is proposed.
+
+function centiseconds(   line) { getline line <"/proc/uptime"; close("/proc/uptime"); return line * 100 }
+function read_table(i, waiting,   file, line, word, name, inodes, count, most) { # returns the longest queue
+  file = "/proc/" pid[i] "/net/unix"
+  while ((getline line <file) > 0) {
+    if (line !~ / 00010000 | 02 +0 / || split(line, word) < 8 || word[7] !~ /^[0-9]+$/ || length(word[7]) > 20) continue
+    name = line; sub(/^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ /, "", name)
+    if (word[4] == "00010000") inodes[name] = word[7]
+    # A connection that was not accepted yet has the path of its listener, and no inode.
+    else if (word[6] == "02" && word[7] == 0 && ++count[name] > most) most = count[name]
+  }
+  close(file)
+  for (name in count) if (name in inodes) {
+    waiting[inodes[name]] = count[name]
+    if (!((i, inodes[name]) in limit)) path[i, inodes[name]] = name
+  }
+  return most + 0
+}
+function ask_kernel(i, waiting,   command, line, word, n, inode, rows, limits, ended) { # returns whether ss answered
+  # ss prints names unchanged too, but can leave out those with a line break.
+  command = (id[i] == ENVIRON["NETNS_SELF"] ? "" : "nsenter -t " (pid[i] + 0) " -n ") "ss -xln not src '*\n*'"
+  command = command " 2>/dev/null && echo end"
+  while ((command | getline line) > 0) {
+    if (line == "end") ended = 1
+    if ((n = split(line, word)) < 7 || word[2] != "LISTEN") continue
+    rows++; limits += word[4] > 0; inode = word[n - 2]
+    if (word[3] == 0) continue
+    waiting[inode] = word[3] + 0; limit[i, inode] = word[4]
+    sub(/^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +/, "", line); sub(/ *[0-9]+ +[^ ]+ +[^ ]+ *$/, "", line)
+    path[i, inode] = line == "" ? "?" : line
+  }
+  close(command)
+  return ended && (limits || !rows) # without unix_diag, all numbers are 0
+}
+function record(i, waiting,   inode, key) {
+  for (inode in waiting) {
+    key = i SUBSEP inode
+    if (!seen[key]++ || waiting[inode] < lowest[key]) lowest[key] = waiting[inode]
+    if (waiting[inode] > peak[key]) peak[key] = waiting[inode]
+  }
+}
+function look(i,   listed, exact, crowded) {
+  looks[i]++; split("", listed); split("", exact)
+  if ((crowded = read_table(i, listed) >= MIN_WAITING)) busy = 1
+  if (crowded && ask_kernel(i, exact)) record(i, exact); else record(i, listed)
+}
+BEGIN {
+  spaces = split(ENVIRON["PLAN"], plan) / 3
+  for (i = 1; i <= spaces; i++) { how[i] = plan[3 * i - 2]; id[i] = plan[3 * i - 1]; pid[i] = plan[3 * i]; look(i) }
+  while (centiseconds() + 10 < ENVIRON["NEXT_SAMPLE"] + 0 && !system(busy ? "exec sleep 0.03" : "exec sleep 0.1"))
+    for (i = 1; i <= spaces; i++) if (how[i] == "unix-watch") look(i)
+  for (key in peak) if (peak[key] >= MIN_WAITING) {
+    split(key, part, SUBSEP); i = part[1]
+    printf "%s %s %.0f %d %d %d %s\n", id[i], part[2], limit[key], looks[i], (seen[key] < looks[i] ? 0 : lowest[key]), \
+      peak[key], path[key]
+  }
+}
