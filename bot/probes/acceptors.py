@@ -20,6 +20,7 @@ from bot.probes._text import (
     parse_process_stat,
     require_tools,
 )
+from bot.probes._unprivileged import UNPRIVILEGED, split_not_read
 from bot.probes.listen_queues import ListenFacts
 from bot.probes.socket_fds import parse_open_file_limit
 
@@ -62,7 +63,10 @@ SCRIPT = (
     require_tools("grep", "awk", "ls")
     + LIST_PROCESSES
     + LIST_DESCRIPTORS
-    + read_script(__name__, "acceptors.sample_threads.sh")
+    + UNPRIVILEGED
+    + read_script(
+        __name__, "acceptors.sample_threads.sh", COUNT_THROTTLED=read_script(__name__, "acceptors.count_throttled.sh")
+    )
 )
 
 _FROZEN = frozenset({"do_freezer_trap", "__refrigerator"})
@@ -79,8 +83,8 @@ class _Process:
 
 def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> AcceptorsFacts:
     """Parse the processes with the socket open, then the state of their threads. Raises ParseError."""
-    text = readings[-1].text
-    unseen = _explain_unowned(_UNOWNED.findall(text), _seen)
+    text, unseen = split_not_read(readings[-1].text)
+    unseen += _explain_unowned(_UNOWNED.findall(text), _seen)
     text = _UNOWNED.sub("", text)
     if text.strip() == "none":
         return AcceptorsFacts(acceptors=[], unseen=unseen)

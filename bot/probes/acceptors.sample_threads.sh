@@ -25,25 +25,14 @@ set -- $held
 while [ $# -ge 4 ]; do
   case $files in *" /proc/$2/task/"*) ;; *)
     files="$files $(echo "/proc/$2"/task/*/stat "/proc/$2"/task/*/wchan)"
-    own="$own /proc/$2/limits /proc/$2/comm"
-    while IFS=: read -r id kinds path; do
-      case $id,$kinds in
-        0,) stat=/sys/fs/cgroup$path/cpu.stat ;;
-        *,*cpuacct*|*,cpu) stat=/sys/fs/cgroup/cpu$path/cpu.stat ;;
-        *) continue ;;
-      esac
-      [ ! -r "$stat" ] || groups="$groups $2 $stat"
-    done <"/proc/$2/cgroup" ;;
+    own="$own /proc/$2/limits /proc/$2/comm" groups="$groups /proc/$2/cgroup" ;;
   esac
   shift 4
 done
-grep -sH '' $own | grep -E '^/proc/[0-9]+/(comm:|limits:Max open files)'
-throttled() {
-  set -- $groups
-  while [ $# -ge 2 ]; do
-    while read -r key value; do [ "$key" != nr_throttled ] || echo "throttled $1 $value"; done <"$2"
-    shift 2
-  done
+grep -sH '' $own /dev/null | grep -E '^/proc/[0-9]+/(comm:|limits:Max open files)'
+[ -z "$groups" ] || may_read files || groups=
+throttled() { # the owner of a cgroup chooses the names below it
+  [ -z "$groups" ] || grep -sH '' $groups | run_as_nobody "$COUNT_THROTTLED" | grep -xE 'throttled( [0-9]{1,19}){2}'
 }
 throttled
 for look in 1 2 3; do
