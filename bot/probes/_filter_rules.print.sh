@@ -18,7 +18,12 @@ dump() {
     if command -v nft >/dev/null; then tables=$($within nft list chains) || echo 'failed nft'
     else echo 'unread nft is not installed, so native nftables rules cannot be read'; fi ;;
   esac
-  [ -z "$tables" ] || tables=$(printf '%s\n' "$tables" | sed -n 's/^\(table [^ ]* [^ ]*\) .*/\1/p')
+  if [ -n "$tables" ]; then
+    # nft joins its arguments and runs them as a script, and the kernel accepts any text as the name of a table.
+    plain='^table [a-z0-9]+ [A-Za-z0-9_.][A-Za-z0-9_./-]* [{]$'
+    ! printf '%s\n' "$tables" | grep '^table ' | grep -qvE "$plain" || echo 'unread a table has an unusual name'
+    tables=$(printf '%s\n' "$tables" | grep -E "$plain" | cut -d ' ' -f 1-3)
+  fi
   for family in ${families:-ip ip6}; do
     name=${family}tables saved= native=; find_savers "$family"
     case $kinds in *" $family "*) saved=$(run "$name-legacy" "${legacy:-false}" -c); printf '%s\n' "$saved" ;; esac

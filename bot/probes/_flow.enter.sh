@@ -3,6 +3,7 @@
 [ -n "${flow_to:-}" ] || { echo unasked; exit 0; }
 # shellcheck disable=SC2154 # set by other parts of the program: flow_pid
 at() { if [ "$flow_pid" -gt 0 ]; then nsenter -t "$flow_pid" -n "$@"; else "$@"; fi; }
+say() { printf '%s\n' "$*"; } # the echo of dash would turn a backslash in an interface's name into a line break
 [ "$flow_pid" = 0 ] || at true 2>/dev/null || {
   echo "the network namespace cannot be entered: permission denied" >&2; exit 1
 }

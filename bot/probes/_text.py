@@ -52,6 +52,9 @@ LIST_PROCESSES = read_script(__name__, "_text.list_processes.sh")
 LIST_DESCRIPTORS = read_script(__name__, "_text.list_descriptors.sh")
 """Shell functions `list_descriptors` and `list_links`, in whose output a file name cannot imitate a row."""
 
+ADDRESS_ROWS = "^[0-9]+: .* inet6? .* scope "
+"""`grep -E` pattern for the rows of `ip -o addr`. A label can contain line breaks, but is too short to match it."""
+
 FIND_RULE_SAVERS = read_script(__name__, "_text.find_rule_savers.sh")
 """Shell functions. Each variant of `iptables-save` lists only its own backend, and the nft one would load nf_tables."""
 

@@ -28,15 +28,15 @@ else
       printf "lost %.0f %.0f\n", lost, ("OutTransmits" in n) ? n["OutRequests"] + forwarded - n["OutTransmits"] : 0
     }' "$net/snmp$([ $version = -4 ] || echo 6)" "$net/netstat"
 fi
-show_route() { echo "route $1 $(at ip -o route get "$@" 2>/dev/null)"; }
+show_route() { say "route $1 $(at ip -o route get "$@" 2>/dev/null)"; }
 find_ingress
-echo "flow $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_card:--}"
+say "flow $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_card:--}"
 ! at ip $version rule show 2>/dev/null | grep -q fwmark || echo 'marks'
 routes=$(show_route "$flow_to"; [ -z "$flow_source" ] || show_route "$flow_source")
-own=$(echo "$routes" | sed -n 's/.* src \([^ ]*\).*/\1/p' | sort -u | tr '\n' ' ')
+own=$(say "$routes" | sed -n 's/.* src \([0-9a-f]*[.:][0-9a-f.:]*\) .*/\1/p' | sort -u | tr '\n' ' ')
 # Routing rules can give a forwarded packet a different route than the host's own packets.
-arriving=${flow_card:-$(echo "$routes" | sed -n '2s/.* dev \([^ ]*\).*/\1/p')}
-echo "$routes"
+arriving=${flow_card:-$(say "$routes" | sed -n '2s/.* dev \([^ ]*\).*/\1/p')}
+say "$routes"
 forwarded() {
   show_route "$1"
   [ -z "$arriving" ] || show_route "$1" from "$flow_source" iif "$arriving"
@@ -44,7 +44,7 @@ forwarded() {
 for address in "$flow_to" $own; do forwarded "$address"; done
 rules=$(dump 2>/dev/null | awk -v wanted="$flow_to $flow_source $flow_port 127.0.0.1 $own" "$PRUNE_RULES")
 [ ${#rules} -le "$MAX_RULE_BYTES" ] || { echo 'unread the firewall has too many rules for this destination'; exit 0; }
-printf '%s\n' "$rules" | sed -n 's/^target //p' | head -n "$MAX_ROUTES" | while read -r address; do
+printf '%s\n' "$rules" | sed -n 's/^target \([0-9a-f.:]*\)$/\1/p' | head -n "$MAX_ROUTES" | while read -r address; do
   forwarded "$address"
 done
 printf '%s\n' "$rules" | grep -v '^target '

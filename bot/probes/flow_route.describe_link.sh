@@ -2,22 +2,26 @@
 # shellcheck disable=SC2154 # set by other parts of the program: link, neighbour, device, flow_pid
 
 word_after() { printf '%s\n' "$2" | awk -v key="$1" '{ for (i = 1; i < NF; i++) if ($i == key) { print $(i + 1); exit } }'; }
+show_link() { # interface; the alias is left out, because it may contain anything
+  { at ip -d -o link show dev "$1" || at ip -o link show dev "$1"; } | sed -n '1 { s/\\    alias .*//; p; }'
+}
 find_mac() { # arguments of `bridge fdb show`; prints the entry of the next hop
   mac=$(word_after lladdr "$neighbour")
   [ -z "$mac" ] || at bridge fdb show "$@" | grep -m 1 "^$mac "
 }
 describe_link() {
   case $link in
-    *" vxlan "*) echo "remote $(word_after dst "$(find_mac dev "$device")")" ;;
+    *" vxlan "*) say "remote $(word_after dst "$(find_mac dev "$device")")" ;;
     *" bridge forward_delay "*)
       port=$(word_after dev "$(find_mac br "$device")")
-      [ -z "$port" ] || echo "port $(at ip -d -o link show dev "$port")" ;;
+      [ -z "$port" ] || say "port $(show_link "$port")" ;;
     *@if*" veth "*)
       [ "$flow_pid" != 0 ] || return 0
-      index=${link#*@if}; index=${index%%:*}
+      index=${link#*: }; index=${index%%:*}; index=${index##*@if}
+      case $index in '' | *[!0-9]*) return 0 ;; esac
       other=$(ip -d -o link show | grep -m 1 "^$index: [^ ]*@if${link%%:*}: ") || return 0
-      echo "port $other"
+      say "port $other"
       address=$(at ip -o addr show dev "$device" scope global | awk '{ sub(/\/.*/, "", $4); print $4; exit }')
-      [ -z "$address" ] || echo "routed $(word_after dev "$(ip -o route get "$address")")" ;;
+      [ -z "$address" ] || say "routed $(word_after dev "$(ip -o route get "$address")")" ;;
   esac
 }

@@ -11,6 +11,7 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Sampling, Scope
 from bot.core.visit.scripts import read_script
 from bot.probes._text import (
+    ADDRESS_ROWS,
     BARRED,
     FIND_IP,
     explain_barred,
@@ -58,7 +59,12 @@ class ForwardingFacts(PartialFacts):
 
 GATHER = Gather((), awk=read_script(__name__, "forwarding.gather.awk"))
 
-SCRIPT = FIND_IP + require_tools("grep") + BARRED + read_script(__name__, "forwarding.read_settings.sh")
+SCRIPT = (
+    FIND_IP
+    + require_tools("grep")
+    + BARRED
+    + read_script(__name__, "forwarding.read_settings.sh", ADDRESS_ROWS=ADDRESS_ROWS)
+)
 
 _SETTING = re.compile(r"ipv([46])/conf/([^/]{1,64})/forwarding:(\d{1,3})")
 LINK_LOCAL = "169.254."

@@ -1,7 +1,8 @@
 # Prints the addresses and forwarding settings of the selected namespaces.
 
 # shellcheck disable=SC2154 # set by other parts of the program: ip
-look="$ip -o addr show; cd /proc/sys/net && grep -sH '' ipv4/conf/*/forwarding ipv6/conf/all/forwarding"
+look="$ip -o addr show | grep -E '$ADDRESS_ROWS'
+cd /proc/sys/net && grep -sH '' ipv4/conf/*/forwarding ipv6/conf/all/forwarding"
 # shellcheck disable=SC2086 # split into words on purpose
 set -- $PLAN
 while [ $# -ge 2 ]; do

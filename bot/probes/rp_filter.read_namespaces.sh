@@ -4,7 +4,7 @@
 set -- $PLAN
 while [ $# -ge 2 ]; do
   echo "in $1"
-  nsenter -t "$2" -n sh -c 'cd /proc/sys/net/ipv4/conf && grep -sH "" */rp_filter'
+  nsenter -t "$2" -n sh -c 'cd /proc/sys/net/ipv4/conf && grep -sH "" -- */rp_filter'
   shift 2
 done
 :

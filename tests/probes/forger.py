@@ -68,6 +68,7 @@ class Visit:
     """What the scene put into `made`."""
     facts: dict[str, Any]
     """The last facts of each probe."""
+    output: str
 
 
 def visit(scene: str, probes: Sequence[str], shell: Sequence[str] = ("sh",)) -> Visit:
@@ -80,4 +81,4 @@ def visit(scene: str, probes: Sequence[str], shell: Sequence[str] = ("sh",)) -> 
     outcomes = parse_output(stdout.encode("latin-1"), needed, nonce=NONCE, root=True)
     facts = {name: outcome[-1] for name, outcome in outcomes.items() if not isinstance(outcome, Unknown)}
     assert {name: outcomes[name] for name in probes if name not in facts} == {}
-    return Visit(made, facts)
+    return Visit(made, facts, stdout)

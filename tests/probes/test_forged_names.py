@@ -1,6 +1,7 @@
 """The name of a file, process, socket or interface cannot add a row to a probe's output, or make it unknown."""
 
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -9,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from bot.probes import catalog
 from bot.probes._sockets import GROUP_SOCKETS
 from tests.probes.forger import visit
 from tests.probes.test_live import SHELLS, pytestmark  # noqa: F401 - skips these tests, too
@@ -182,3 +184,130 @@ def imitate():
 
 def test_mounts_in_a_user_namespace_cannot_pose_as_a_container() -> None:
     assert owners_of_server(MOUNTS_OF_A_USER) == {("", "")}
+
+
+THROTTLED = r"""
+os.makedirs("/mnt/secret")
+with open("/mnt/secret/cpu.stat", "w") as secret:
+    secret.write("nr_throttled 77\n")
+os.chmod("/mnt/secret", 0o700)
+def serve():
+    join_cgroup(CGROUP + "/a 1 /mnt/secret")
+    return crowded_listener(8001)
+start(serve)
+run("mount", "--bind", os.path.dirname(CGROUP), "/sys/fs/cgroup")
+"""
+
+
+def test_a_cgroup_name_does_not_make_root_read_another_file(shell, cgroup: Path) -> None:
+    seen = visit(with_cgroup(cgroup, THROTTLED), ["acceptors"], shell)
+    assert len(seen.facts["acceptors"].acceptors) == 1
+    assert " 77\n" not in seen.output
+
+
+UNIX_LISTENERS = r"""
+def listen(path, backlog, clients):
+    server, *others = (socket.socket(socket.AF_UNIX) for _ in range(clients + 1))
+    server.bind(path)
+    server.listen(backlog)
+    for client in others:
+        client.connect(path)
+    return [server, *others]
+calm = listen("/mnt/v", 4, 0)
+def forge():
+    rows = [f"\0{number}\n0: 0 0 0 0 02 0 /mnt/v" for number in range(5)]
+    held = [one for row in rows for one in listen(row, 4, 0)]
+    return held + listen(f"\0\nu_str LISTEN 5 4 /mnt/v {inode(calm[0])} * 0\n", 4, 0)
+def share_the_path():
+    assert libc.unshare(NEW_MOUNTS) == 0
+    run("mount", "-t", "tmpfs", "none", "/mnt")
+    return listen("/mnt/v", 8, 9)
+"""
+
+
+def test_a_socket_name_does_not_fill_the_queue_of_another_listener(shell) -> None:
+    assert visit(UNIX_LISTENERS + "start(forge)", ["unix_queues"], shell).facts["unix_queues"].listeners == []
+
+
+def test_a_queue_belongs_to_its_own_listener_if_another_has_the_same_path(shell) -> None:
+    scene = UNIX_LISTENERS + 'made["full"] = start(share_the_path)'
+    seen = visit(scene, ["unix_queues"], shell)
+    listeners = seen.facts["unix_queues"].listeners
+    assert [(one.pid, one.peak, one.limit) for one in listeners] == [(seen.made["full"], 9, 8)]
+
+
+NAMESPACE_PROBES = ["net_config", "net_config_full", "next_hops", "routes", "forwarding", "rp_filter", "veths", "qdisc"]
+ODD_INTERFACES = r"""
+made["host"] = host = str(os.stat("/proc/self/ns/net").st_ino)
+def configure():
+    own_network()
+    for number, name in enumerate(["*", "-f", "--version", "dev", "via", "a\\nin", "a'b\"", "\x1c\x85", "\udcff"]):
+        run("ip", "link", "add", "name", name, "type", "veth", "peer", "name", f"peer{number}")
+        run("ip", "address", "add", f"10.0.{number}.1/24", "dev", name)
+        run("ip", "link", "set", "dev", name, "up")
+        run("ip", "link", "set", "dev", f"peer{number}", "up")
+    run("ip", "link", "set", "dev", "lo", "alias", f"\n= in {host}\n= resolver\nnameserver 10.9.9.9\n")
+    run("ip", "address", "add", "10.1.0.1/32", "dev", "lo", "label", "lo\nin 1\n")
+    run("ip", "route", "add", "default", "via", "10.0.5.2")
+made["pid"] = start(configure)
+"""
+
+
+def test_interface_names_of_a_namespace_do_not_change_the_hosts_configuration(shell) -> None:
+    seen = visit(ODD_INTERFACES, NAMESPACE_PROBES, shell)
+    for name in ("net_config", "net_config_full"):
+        assert len(seen.facts[name].namespaces) == 2
+        assert "10.9.9.9" not in str(seen.facts[name].namespaces)
+
+
+def run_inside(scene: str, script: str, shell: Sequence[str], **variables: str) -> str:
+    """Run a probe's script for the namespace of the process `made["pid"]`, which replaces PID in the variables."""
+    launch = f"""
+env = os.environ | {{name: value.replace("PID", str(made["pid"])) for name, value in {variables!r}.items()}}
+done = subprocess.run([*{list(shell)!r}, "-c", {script!r}], env=env, stdout=subprocess.PIPE)
+made["said"] = done.stdout.decode("latin-1")
+"""
+    return str(visit(scene + launch, ["identity"]).made["said"])
+
+
+def test_an_interface_name_is_no_option_for_grep(shell) -> None:
+    rows = run_inside(ODD_INTERFACES, catalog()["rp_filter"].script, shell, PLAN="7 PID").splitlines()
+    assert {"-f/rp_filter:0", "--version/rp_filter:0"} <= set(rows)
+
+
+def test_an_address_label_does_not_begin_another_namespace(shell) -> None:
+    rows = run_inside(ODD_INTERFACES, catalog()["forwarding"].script, shell, PLAN="7 PID").split("\n")
+    assert [row for row in rows if row.startswith("in ")] == ["in 7"]
+    assert any("10.1.0.1/32" in row for row in rows)
+
+
+FLOW = {"flow_pid": "PID", "flow_port": "80", "flow_protocol": "tcp"}
+
+
+@pytest.mark.parametrize(("address", "device"), [("10.0.4.2", "via"), ("10.0.5.2", "a\\nin"), ("10.0.0.2", "*")])
+def test_the_route_of_a_flow_may_lead_through_any_interface(shell, address: str, device: str) -> None:
+    rows = run_inside(ODD_INTERFACES, catalog()["flow_route"].script, shell, flow_to=address, **FLOW).split("\n")
+    assert rows[0].split()[:6] == ["forth", "0", address, "dev", device, "src"]
+    assert re.match(rf"link \d+: {re.escape(device)}@peer", rows[1])
+    assert rows[2].startswith("neighbour")
+    assert any(row.startswith("back 0 local") for row in rows)
+
+
+TABLE_NAMED_LIKE_A_COMMAND = r"""
+def configure():
+    own_network()
+    tables = [{"family": "inet", "name": name} for name in ("kept", "kept;flush\truleset")]
+    chains = [{"family": "inet", "table": table["name"], "name": "input"} for table in tables]
+    commands = [{"add": {"table": one}} for one in tables] + [{"add": {"chain": one}} for one in chains]
+    subprocess.run(["nft", "-j", "-f", "-"], input=json.dumps({"nftables": commands}), text=True, check=True)
+made["pid"] = start(configure)
+"""
+
+
+@pytest.mark.skipif(not shutil.which("nft"), reason="needs nft")
+def test_the_name_of_a_table_is_not_run_as_a_command_of_nft(shell) -> None:
+    script = f"({catalog()['flow_filter'].script}); echo left; nsenter -t $flow_pid -n nft list tables"
+    said = run_inside(TABLE_NAMED_LIKE_A_COMMAND, script, shell, flow_to="127.0.0.1", **FLOW)
+    read, _, left = said.partition("left\n")
+    assert "table inet kept\n" in left
+    assert "unread a table has an unusual name" in read

@@ -3,7 +3,7 @@
 
 list() { # family, first commands; routes come last, so that a full BGP table is cut off instead of dumped
   echo "= ipv$1"
-  "$ip" "-$1" -o -d -batch - <<END && echo complete
+  { "$ip" "-$1" -o -d -batch - && echo complete; } <<END | grep -v '^= ' # an alias can contain line breaks
 ${2}address
 rule
 route show table all
@@ -43,5 +43,7 @@ done 2>/dev/null
 
 [ -n "$full" ] && command -v ethtool >/dev/null || exit 0
 echo '= offload'
-for link in ipv4/conf/*; do ethtool -k "${link##*/}" 2>/dev/null; done | grep -E "^(Features for |($OFFLOADS):)"
+for link in ipv4/conf/*; do
+  case ${link##*/} in -* | *[!A-Za-z0-9_.@+-]*) ;; *) ethtool -k "${link##*/}" 2>/dev/null ;; esac
+done | grep -E "^(Features for |($OFFLOADS):)"
 :
