@@ -10,8 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from bot.probes import catalog
+from bot.core.visit.probe import Reading
+from bot.probes import catalog, unix_queues
 from bot.probes._sockets import GROUP_SOCKETS
+from bot.probes.units import SocketUnit, UnitsFacts
 from tests.probes.forger import visit
 from tests.probes.test_live import SHELLS, pytestmark  # noqa: F401 - skips these tests, too
 
@@ -205,6 +207,23 @@ def test_a_cgroup_name_does_not_make_root_read_another_file(shell, cgroup: Path)
     assert " 77\n" not in seen.output
 
 
+FALSE_KEEPALIVED = r"""
+def pose():
+    rename("keepalived")
+    own_network()
+    run("ip", "address", "add", "10.1.0.1/32", "dev", "lo", "label", "lo\n-- nothing\n")
+    return socket.socket(), open_named("/mnt/a\n/proc/1/fd:\n3 -> socket:[77]"), open_named("/mnt/b -> socket:[78]")
+made["pid"] = start(pose)
+"""
+
+
+def test_a_process_named_keepalived_adds_no_rows(shell) -> None:
+    rows = run_inside(FALSE_KEEPALIVED, catalog()["keepalived"].script, shell, PLAN="keepalived PID", SAMPLE="3")
+    assert len(re.findall(r"(?m)^holds \d+ \d+$", rows)) == 1
+    assert "10.1.0.1/32" in rows
+    assert "-- nothing" not in rows
+
+
 UNIX_LISTENERS = r"""
 def listen(path, backlog, clients):
     server, *others = (socket.socket(socket.AF_UNIX) for _ in range(clients + 1))
@@ -227,6 +246,24 @@ def share_the_path():
 
 def test_a_socket_name_does_not_fill_the_queue_of_another_listener(shell) -> None:
     assert visit(UNIX_LISTENERS + "start(forge)", ["unix_queues"], shell).facts["unix_queues"].listeners == []
+
+
+def test_a_socket_that_init_does_not_hold_is_not_matched_with_a_socket_unit() -> None:
+    scene = UNIX_LISTENERS + 'start(share_the_path)\nof_init = listen("/mnt/w", 8, 9)'
+    seen = visit(scene, ["unix_queues"])
+    names = dict(re.findall(r"(?m)^queue \d+ (\d+) .* (\S+)$", seen.output))
+    assert sorted(names.values()) == ["/mnt/v", "/mnt/w"]
+    assert {names[inode] for inode in re.findall(r"(?m)^unmanaged (\d+)$", seen.output)} == {"/mnt/v"}
+
+    unit = SocketUnit.model_construct(name="v.socket", listens=["/mnt/v"], service="v.service", backlog=8, active=True)
+    units = UnitsFacts.model_construct(units={}, of_pid={}, sockets={"v.socket": unit})
+    restarts = [
+        unix_queues.parse([Reading(text=f"queue 1 7 8 3 0 9 /mnt/v\n{line}", uptime=1.0)], {"units": units})
+        .listeners[0]
+        .server.restart
+        for line in ("", "unmanaged 7")
+    ]
+    assert restarts == ["v.socket", ""]
 
 
 def test_a_queue_belongs_to_its_own_listener_if_another_has_the_same_path(shell) -> None:

@@ -4,32 +4,37 @@
 nl='
 '
 set -- $PLAN; shift; pids="$*"
-files= links= fds= nets= no_realtime=
+files= links= fds= nets= groups=
 for pid in $pids; do
   at=/proc/$pid
   files="$files $at/stat $at/status $at/schedstat $at/cgroup" links="$links $at/ns/net" fds="$fds $at/fd"
+  groups="$groups $at/cgroup"
   nets="$nets $at/net/netstat $at/net/snmp6 $at/net/raw $at/net/raw6 $at/net/igmp $at/net/igmp6"
 done
-set -- /proc/stat /proc/pressure/cpu
-for pid in $pids; do
-  while IFS=: read -r _ controllers path; do
+# Runs without privileges, because the owner of a cgroup chooses the names below it. Its input is `grep -H` of $groups.
+# shellcheck disable=SC2016 # this is code for another shell
+READ_CGROUPS='
+  while IFS=: read -r file _ controllers path; do
     case ,$controllers, in
-    ,,) group=/sys/fs/cgroup$path; [ -d "$group" ] || group=/sys/fs/cgroup/unified$path ;;
-    *,cpu,* | *,freezer,*) group=/sys/fs/cgroup/$controllers$path ;;
-    *) continue ;;
+      ,,) group=/sys/fs/cgroup$path; [ -d "$group" ] || group=/sys/fs/cgroup/unified$path ;;
+      *,cpu,* | *,freezer,*) group=/sys/fs/cgroup/$controllers$path ;;
+      *) continue ;;
     esac
-    ! grep -sqx 0 "$group/cpu.rt_runtime_us" || no_realtime="$no_realtime $pid"
-    case " $* " in *" $group/cpu.stat "*) continue ;; esac # parent and child share a cgroup; read it once
-    set -- "$@" "$group/cpu.stat" "$group/cgroup.events" "$group/freezer.state"
-  done <"/proc/$pid/cgroup"
-done
+    pid=${file#/proc/}
+    ! with_file "$group/cpu.rt_runtime_us" grep -qx 0 || echo "no-realtime ${pid%/cgroup}"
+    case $visited in *"<$group>"*) continue ;; esac # parent and child share a cgroup; read it once
+    visited="$visited<$group>"
+    for name in cpu.stat cgroup.events freezer.state; do with_file "$group/$name" cat; done
+  done'
 echo "-- process"
 [ -z "$pids" ] || grep -sHE "$STAT_LINES"'|^[0-9]+ |^(non)?voluntary_ctxt|^[0-9]*:' $files
 echo "-- net"
 [ -z "$pids" ] || grep -sHE '^IpExt:|^Ip6(In|Out)McastPkts|:0070 |^[0-9]+[[:space:]]|^[[:space:]]+[0-9A-F]{8} ' $nets
 echo "-- host"
-grep -shE '^(cpu |some |nr_throttled|frozen 1|FROZEN)' "$@"
-[ -z "$no_realtime" ] || echo "no-realtime$no_realtime"
+grep -shE '^(cpu|some) ' /proc/stat /proc/pressure/cpu
+if [ -n "$pids" ] && may_read files; then
+  grep -sH '' $groups | run_as_nobody "$READ_CGROUPS" | grep -xE '(nr_throttled|no-realtime) [0-9]{1,19}|frozen 1|FROZEN'
+fi
 echo "-- links"
 spaces=
 if [ -n "$pids" ]; then
@@ -41,9 +46,10 @@ if [ -n "$pids" ]; then
   done
   printf '%s\n' "$rows"
   spaces=$(printf '%s\n' "$rows" | awk 'NF == 2 && !($2 in seen) { seen[$2] = 1; print $2, $1 }')
-  ls -ln $fds 2>/dev/null | awk '
+  # The name of a file must not add a line, and any arrow after the first is part of that name.
+  QUOTING_STYLE=escape ls -ln /dev/null $fds 2>/dev/null | awk '
     /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); pid = part[3] }
-    $NF ~ /^socket:\[/ { print "holds", pid, substr($NF, 9, length($NF) - 9) }'
+    substr($0, index($0, " -> ")) ~ /^ -> socket:\[[0-9]+\]$/ { print "holds", pid, substr($NF, 9, length($NF) - 9) }'
 else
   spaces="$NETNS_SELF self"
 fi
@@ -51,7 +57,8 @@ set -- $spaces
 while [ $# -ge 2 ]; do
   enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
   echo "-- addresses $1"
-  $enter ip -o addr show || [ ! -d "/proc/$2" ] || exit 1
+  addresses=$($enter ip -o addr show) || [ ! -d "/proc/$2" ] || exit 1
+  printf '%s\n' "$addresses" | grep ' inet6\{0,1\} .* scope ' # a label can contain line breaks, but is too short for this
   shift 2
 done
 [ "$SAMPLE" = 1 ] || exit 0
