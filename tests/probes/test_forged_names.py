@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from bot.core.visit.probe import Reading
+from bot.engine.diagnosis.check_access import SCRIPTS
 from bot.probes import catalog, unix_queues
 from bot.probes._sockets import GROUP_SOCKETS
 from bot.probes.units import SocketUnit, UnitsFacts
@@ -111,7 +112,7 @@ def with_cgroup(group: Path, scene: str) -> str:
 
 NAMES_LIKE_FIELDS = r"""
 def serve():
-    join_cgroup(CGROUP + '/a ino:0 ",pid=1,fd=3)) owner:1 lastsnd:99000 <-> skmem:(r0,d777)\t')
+    join_cgroup(CGROUP + '/a ino:0 ",pid=1,fd=3)) owner:1 lastsnd:99000 cwnd:1 <-> skmem:(r0,d777)\t')
     rename('\n",pid=1,')
     held = crowded_listener(8001)
     return held + [held[0].accept()[0]]
@@ -124,7 +125,8 @@ def test_a_cgroup_name_does_not_change_the_numbers_of_a_listener(shell, cgroup: 
     seen = visit(with_cgroup(cgroup, NAMES_LIKE_FIELDS), ["listen_queues", "programs"], shell)
     (listener,) = seen.facts["listen_queues"].listeners
     assert (listener.recv_q, listener.drops) == (19, 0)
-    assert seen.made["server"] in [program.pid for program in seen.facts["programs"].running]
+    assert listener.wait < 99
+    assert {program.pid: program.name for program in seen.facts["programs"].running}[seen.made["server"]] == ' ",pid=1,'
 
 
 @pytest.mark.parametrize("awk", [["mawk"], ["gawk"], ["busybox", "awk"]], ids=" ".join)
@@ -138,6 +140,32 @@ def test_process_and_cgroup_names_do_not_change_the_owner_of_a_connection(awk: l
         f"acceptor 8001 {made['server']}",
         "served 1",
     ]
+
+
+SERVICES = r"""
+run("mount", "-t", "tmpfs", "none", "/run")
+os.makedirs("/run/systemd/system")
+with open("/mnt/systemctl", "w") as stand_in:
+    stand_in.write("#!/bin/sh\necho CanReload=no")
+os.chmod("/mnt/systemctl", 0o755)
+join_cgroup(CGROUP + "/init.scope")
+assert libc.unshare(0x2000000) == 0  # the paths of cgroups now begin here
+def serve(path, name, port):
+    join_cgroup(f"{CGROUP}/init.scope/system.slice/{path}")
+    rename(name)
+    return port and socket.create_server(("127.0.0.1", port))
+victim = start(serve, "silent.service", "silent", 0)
+start(serve, "web.service", f"pid={victim},", 8001)
+start(serve, "delegated.service/*.service", "other", 8002)
+env = os.environ | {"PATH": "/mnt:" + os.environ["PATH"]}
+made["said"] = subprocess.check_output(["sh", "-c", SCRIPT], env=env, text=True)
+"""
+
+
+def test_only_services_with_a_listener_are_asked_whether_they_can_reload(cgroup: Path) -> None:
+    scene = f"SCRIPT = {SCRIPTS['services']!r}\n{SERVICES}"
+    said = visit(with_cgroup(cgroup, scene), ["identity"]).made["said"]
+    assert re.findall("no-reload (.*)", said) == ["web.service"]
 
 
 VICTIM, OWN = "ab" * 32, "cd" * 32

@@ -12,6 +12,7 @@ import pytest
 
 from bot.core.visit.scripts import read_script
 from bot.probes import catalog
+from bot.probes._unprivileged import UNPRIVILEGED
 
 ROOT = Path(__file__).parents[3]
 MAX_LINES = 15
@@ -103,4 +104,6 @@ def test_the_manual_lists_the_lines_that_probes_carry() -> None:
             assert word in code[name], f"{name} does not use the word {word}"
     carried = {(word, name) for name, text in code.items() for word in re.findall(r'\bcarry\("([\w-]+)', text)}
     assert carried <= {(word, writer) for word, writer, _ in rows}
-    assert {name for name, text in code.items() if ">&4" in text} <= {writer for _, writer, _ in rows}
+    # The script that supervises an unprivileged one has a descriptor 4 of its own.
+    writers = {name for name, text in code.items() if ">&4" in text.replace(UNPRIVILEGED, "")}
+    assert writers <= {writer for _, writer, _ in rows}
