@@ -26,6 +26,10 @@ def make_change(action: str, plan: Plan, ident: str = "c0ffee01") -> Change:
     return Change.model_validate({**texts, "id": ident, "action": action, "with": {}, "plan": plan})
 
 
+def frame(request: str, protocol: int = PROTOCOL) -> bytes:
+    return f"f00d\t{protocol}\t{request}\n".encode()
+
+
 @dataclass(frozen=True)
 class Answer:
     stdout: bytes
@@ -37,7 +41,9 @@ class Answer:
 
 
 class GateHost:
-    def __init__(self, root: Path, system: str = "dash", replaced: Mapping[str, str] | None = None) -> None:
+    def __init__(
+        self, root: Path, system: str = "dash", replaced: Mapping[str, str] | None = None, turn: int = 20
+    ) -> None:
         self.root, self.limits, self.syslog = root, root / "limits", root / "syslog"
         tools = root / "bin"
         tools.mkdir(parents=True)
@@ -45,7 +51,7 @@ class GateHost:
         for name, program in zip(("sh", "awk"), SYSTEMS[system], strict=True):
             (tools / name).symlink_to(str(shutil.which(program)))
         path = f"{tools}:/usr/sbin:/usr/bin:/sbin:/bin"
-        self.layout = HostLayout(str(root / "ledger"), str(root / "lock"), path, str(tools / "sh"), settle=1)
+        self.layout = HostLayout(str(root / "ledger"), str(root / "lock"), path, str(tools / "sh"), settle=1, turn=turn)
         for name, text in {**list_files(str(root), str(self.limits), self.layout), **(replaced or {})}.items():
             (root / "current" / name).parent.mkdir(parents=True, exist_ok=True)
             (root / "current" / name).write_text(text)
@@ -67,7 +73,7 @@ class GateHost:
         stdin, stdout = self.process.stdin, self.process.stdout
         assert stdin
         assert stdout
-        stdin.write(f"f00d\t{protocol}\t{request}\n".encode())
+        stdin.write(frame(request, protocol))
         stdin.flush()
         assert stdout.readline() == b"bf00d\n"
         lines = []

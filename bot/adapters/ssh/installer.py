@@ -21,6 +21,8 @@ from bot.probes.sysctl_net import widen_probe
 
 DIRECTORY = GATE.rpartition("/")[0]
 MAX_PER_HOUR = 100
+MAX_HOLD = 1800
+"""Seconds of holding the change lock after which a request starts no further command."""
 FIRST_LIMITS = """\
 # What netdiag's key may do on this host. Everything else is refused. See `netdiag manual gate`.
 allow read
@@ -55,7 +57,7 @@ def list_files(
         "table": write_table(actions.catalog().values()),
         "visit": compose_library(),
         **library,
-        "change": library["change"] + read_script(requests.__name__, "change.sh"),
+        "change": library["change"] + read_script(requests.__name__, "change.sh", MAX_HOLD=MAX_HOLD),
         **{f"scripts/{name}": f"{text}\n" for name, text in scripts.items()},
         **{f"probes/{name_probe_file(probe)}": compose_probe_file(probe) for probe in variants},
     }

@@ -55,7 +55,7 @@ class FailedOnHost:
 
 @dataclass(frozen=True, slots=True)
 class UnderWay:
-    """An irreversible step had not finished after `seconds`. It may still be running."""
+    """The steps had not finished after `seconds`. An irreversible one may still be running."""
 
     seconds: int
 

@@ -3,8 +3,9 @@
 # arm: start the automatic rollback. It gets its script as text, because the file may be gone by the time it is needed.
 # It prints its process identity once it is waiting.
 arm() {
+  self
   # shellcheck disable=SC2016 # this is code for another program
-  DEADMAN=$(NETDIAG_UNDO=$UNDO setsid "$SH" -c 'eval "$NETDIAG_UNDO"' "$E/undo" \
+  DEADMAN=$(NETDIAG_UNDO=$UNDO NETDIAG_APPLIER=$ME setsid "$SH" -c 'eval "$NETDIAG_UNDO"' "$E/undo" \
     </dev/null 2>/dev/null 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- &)
   [ -n "$DEADMAN" ] || { put void; refuse unarmed 'the automatic revert could not be started'; }
 }
@@ -21,6 +22,13 @@ failed() {
     eventually 1 PRE
   fi
   answer 13 failed "$1" unrestored
+}
+
+# give_way WHY: a reversible change is left to its automatic rollback, and the host's state decides about any other.
+give_way() {
+  recall || refuse busy "$1"
+  [ -n "$REVERSIBLE" ] || [ "$STATE $ACTED" != 'begun 137' ] || put underway
+  answer 15 underway $((UP - TURN_END + TURN))
 }
 
 main() {

@@ -22,4 +22,4 @@ Why some things are done as they are:
 
 from bot.core.visit.scripts import read_script
 
-FUNCTIONS = read_script(__name__, "host_functions.sh")
+FUNCTIONS = read_script(__name__, "host_functions.sh") + read_script(__name__, "host_queue.sh")

@@ -1,5 +1,5 @@
 # Functions that all change programs share: the lock, the ledger, checks, steps and the framed answer.
-# shellcheck disable=SC2034 # read by other parts of the program: WAITED, STATE, AT, UNREAD, OVERDUE
+# shellcheck disable=SC2034 # read by other parts of the program: STATE, AT, UNREAD, OVERDUE
 
 umask 077
 set -f
@@ -24,6 +24,9 @@ hex() {
 answer() {
   code=$1; shift
   tell result "$@"
+  # Printing blocks for as long as the client does not read.
+  exec 9>&-
+  command -v flock >/dev/null 2>&1 || unlock
   printf 'netdiag-answer %s %s\n%snetdiag-end %s\n' "$NONCE" "${#P}" "$P" "$NONCE"
   exit "$code"
 }
@@ -72,27 +75,39 @@ alive() {
   [ "$#" = 3 ] && [ "$3" = "$boot" ] && born "$1" && [ "$BORN" = "$2" ]
 }
 
-# lock SECONDS: allow one change at a time on this host. flock is released when its process exits. Without flock, a
-# symlink names the owner, and removing a stale one requires a second symlink. A rollback continues without the lock
-# if nobody can acquire it.
+# lock SECONDS: allow one change at a time on this host, and start this program's turn.
 lock() {
-  n=$1 idle=0 WAITED=
+  acquire "$1" || return 1
+  leave_queue
+  uptime
+  TURN_END=$((UP + TURN))
+}
+
+# wait_for_lock: count down one of the `n` seconds, or fail if none is left.
+wait_for_lock() {
+  [ "$n" -gt 0 ] || return 1
+  [ -z "$UNDOING" ] || join_queue
+  n=$((n - 1)); sleep 1
+}
+
+# acquire SECONDS: flock is released when its process exits. Without flock, a symlink names the owner, and removing a
+# stale one requires a second symlink. A rollback continues without the lock if nobody can acquire it.
+acquire() {
+  n=$1 idle=0
   if command -v flock >/dev/null 2>&1; then
     reach || { [ -n "$UNDOING" ] && return 0; unlockable; }
-    until flock -n 9; do
-      WAITED=yes
-      [ "$n" -gt 0 ] || { exec 9>&-; return 1; }
-      n=$((n - 1)); sleep 1
+    until first_in_queue && flock -n 9; do
+      wait_for_lock || { exec 9>&-; return 1; }
     done
     return 0
   fi
   [ -n "$UNDOING" ] || { true >>"$LOCK"; } 2>/dev/null || unlockable
   self
-  until ln -s "$ME" "$LOCK.owner" 2>/dev/null; do
+  until first_in_queue && ln -s "$ME" "$LOCK.owner" 2>/dev/null; do
     owner=$(readlink "$LOCK.owner")
     [ "$owner" != "$ME" ] || return 0
-    if [ -n "$owner" ] && alive "$owner"; then
-      WAITED=yes idle=0
+    if [ -n "$AHEAD" ] || alive "$owner"; then
+      idle=0
     elif [ -n "$owner" ] && ln -s "$ME" "$LOCK.breaker" 2>/dev/null; then
       [ "$(readlink "$LOCK.owner")" != "$owner" ] || rm -f "$LOCK.owner"
       rm -f "$LOCK.breaker"
@@ -101,8 +116,7 @@ lock() {
       idle=$((idle + 1))
       [ -z "$UNDOING" ] || [ "$idle" -lt 5 ] || return 0
     fi
-    [ "$n" -gt 0 ] || return 1
-    n=$((n - 1)); sleep 1
+    wait_for_lock || return 1
   done
   [ -n "$UNDOING" ] || trap unlock EXIT
 }
@@ -228,6 +242,7 @@ look() {
 check() {
   kind=$1 index=$2 compare=$3 expected=$4
   shift 4
+  keep_turn
   look "$@"
   case $STATUS in '' | 125) UNREAD=yes ;; esac
   same=equals printed='=' errors=-
@@ -246,18 +261,32 @@ check() {
 act() {
   kind=$1 index=$2 out=$LOCK.out OVERDUE= HEX=-
   shift 2
+  keep_turn
   { printf '%4096s' '' >"$out"; } 2>/dev/null || { rm -f "$out" 2>/dev/null; out=/dev/null; }
   uptime
   started=$UP
-  ( umask 022; timeout -s KILL "$STEP" "$@" </dev/null 1<>"$out" 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-; exit "$?" )
+  (
+    # An irreversible step is not cut off half-way: only this subshell, which holds the lock for it, is killed.
+    [ -n "$REVERSIBLE" ] || offer_interruption
+    (
+      [ -z "$REVERSIBLE" ] || offer_interruption
+      umask 022
+      permitted "$@" && exec timeout -s KILL "$STEP" "$@"
+    ) </dev/null 1<>"$out" 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+    exit "$?"
+  )
   ACTED=$?
   uptime
   [ "$ACTED" != 137 ] || [ $((UP - started)) -lt "$STEP" ] || OVERDUE=yes
   [ "$ACTED" = 0 ] || hex "$(tr -ds '\000' ' ' <"$out" | tail -c 1024)"
-  [ "$out" = /dev/null ] || rm -f "$out"
+  [ "$out" = /dev/null ] || rm -f "$out" "$LOCK.step"
   tell "$kind" "$index" "$ACTED" "$HEX"
+  [ "$ACTED" = 0 ] || keep_turn
   return "$ACTED"
 }
+
+# permitted ARGV...: succeed if the step may run now. The gate replaces this function.
+permitted() { :; }
 
 # eventually N FUNCTION: try up to N times, a second apart; only the last attempt is reported.
 eventually() {

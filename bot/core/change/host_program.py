@@ -27,6 +27,7 @@ class HostLayout:
 
     `wait` limits the wait for the lock, `look` one read, `step` one step (unless the plan says more), `settle` the
     reads until a state is visible. A step that cannot be undone is not cut off half-way: it may `linger` longer.
+    A program must give way once it has held the lock, and a rollback has waited for it, for a `turn`.
     """
 
     ledger: str = "/var/lib/netdiag/changes"
@@ -38,6 +39,7 @@ class HostLayout:
     step: int = 60
     settle: int = 5
     linger: int = 600
+    turn: int = 20
 
 
 DEFAULT_LAYOUT = HostLayout()
@@ -155,7 +157,7 @@ def _define_settings(change: Change, nonce: str, layout: HostLayout) -> str:
 
 def _define_layout(layout: HostLayout) -> str:
     places = _assign(LEDGER=layout.ledger, LOCK=layout.lock, PATH=layout.path, SH=layout.shell, LC_ALL="C", LANG="C")
-    return f"{places}\n{_assign(WAIT=layout.wait, LOOK=layout.look, SETTLE=layout.settle)}"
+    return f"{places}\n{_assign(WAIT=layout.wait, LOOK=layout.look, SETTLE=layout.settle, TURN=layout.turn)}"
 
 
 def _assign(**values: str | int) -> str:

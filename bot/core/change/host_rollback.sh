@@ -1,4 +1,5 @@
 # Rolls a change back, automatically if it is not confirmed in time, or manually with `sh undo now`.
+# shellcheck disable=SC2034 # read by other parts of the program: RANK, TURN_END, UNDOING
 
 # revive: a shell exits when fork fails. While the process table is full, re-exec the rollback in the same process
 # once a second.
@@ -12,11 +13,29 @@ revive() {
   exec "$SH" -c 'eval "$NETDIAG_UNDO"' "$E/undo" again
 }
 
+# give_way: start again at the end of the queue, through `revive`. Otherwise, two slow rollbacks could interrupt each
+# other forever, so the third interruption is final.
+give_way() {
+  export NETDIAG_INTERRUPTIONS=$((${NETDIAG_INTERRUPTIONS:-0} + 1))
+  if [ "$NETDIAG_INTERRUPTIONS" -lt 3 ]; then unlock; else put unrestored; OVER=yes; fi
+  exit
+}
+
+# applying: succeed if the program that armed this rollback is still running its steps.
+applying() {
+  alive "${NETDIAG_APPLIER:-}" || return 1
+  recall || STATE=none
+  case $STATE in none | intent | begun) ;; *) return 1 ;; esac
+}
+
 # was_old: succeed if the preconditions hold and the postconditions do not.
 was_old() { PRE && ! POST; }
 
 by_hand() {
-  lock 60 || { echo "another change is in progress: $LOCK is held"; exit 1; }
+  # An administrator goes first, and is never interrupted.
+  RANK=0
+  lock 60 || { leave_queue; echo "another change is in progress: $LOCK is held"; exit 1; }
+  TURN_END=
   trap unlock EXIT
   recall
   case $STATE in intent | void | stale) echo 'nothing to undo'; exit 0 ;; esac
@@ -38,7 +57,6 @@ by_hand() {
 
 # Runs automatically unless the change is confirmed in time. To run it manually: sh undo now
 main() {
-  # shellcheck disable=SC2034 # read by other parts of the program: UNDOING
   UNDOING=yes OVER= TEXT=${NETDIAG_UNDO:-}
   unset NETDIAG_UNDO
   [ "${1:-}" != now ] || by_hand
@@ -50,9 +68,12 @@ main() {
     exec >/dev/null
     sleep "$WITHIN"
   fi
+  if applying; then
+    while applying; do sleep 1; done
+    # The change could not be confirmed until now, so the confirmation timeout starts again.
+    sleep "$WITHIN"
+  fi
   until lock 60; do :; done
-  # The change held the lock until now, so the confirmation timeout starts again.
-  if [ -n "$WAITED" ]; then unlock; sleep "$WITHIN"; until lock 60; do :; done; fi
   recall || STATE=none
   case $STATE in
     intent) put failed ;;

@@ -210,6 +210,7 @@ function change(verb,   id, plan, state, old, k, text, checks) {
   # Confirmations and inquiries use the plan in the ledger, which passed the limits when the change was applied.
   if (verb ~ /^(confirm|inquire)$/) state = recall(id, plan)
   if (verb == "confirm" && state != "" && !plan[0]) refuse("change " id " was not applied through the gate")
+  if (HEAD[6] == "0") refuse("a step needs a timeout") # to timeout(1), 0 means none
   KNOWN = plan[0] > 0
   if (!KNOWN && verb != "confirm") for (k = 4; k <= RECORDS; k++) plan[++plan[0]] = RECORD[k]
   while (KNOWN && plan[plan[0]] ~ /^proven\|/) plan[0]-- # the ledger lists the proven undo records again, at the end

@@ -33,7 +33,8 @@ gate_change() { # verb, settings, the functions that the rollback needs too, the
   gate_library="$2$(cat "$DIR/current/change")$gate_nl$3" && gate_rollback=$(cat "$DIR/current/rollback") || exit
   UNDO="NONCE=none$gate_nl$gate_library$gate_rollback$gate_nl"
   printf '%s' "$5" | while read -r gate_line; do gate_log "$1 $ID: $gate_line"; done
-  ( eval "$gate_library$4"; . "$DIR/current/$1"; main ); gate_status=$?
+  # The shell reports a killed step on standard error, which blocks if the client does not read it.
+  ( eval "$gate_library$4"; . "$DIR/current/$1"; main ) 2>/dev/null; gate_status=$?
   gate_log "$1 $ID: exit status $gate_status"
   return $gate_status
 }

@@ -124,6 +124,7 @@ REFUSALS = {
     "a ready-made packet filter": (f"visit|{NONCE}|1\twith|capture_filters|6 0 0 65535", "unknown parameter"),
     "code as a destination": (f"visit|{NONCE}|1\twith|flow_to|a;id", "malformed flow_to"),
     "a secret in a visit": (f"visit|{NONCE}|1\twith|sysctl_path|/proc/sys/net/ipv4/tcp_fastopen_key", "malformed"),
+    "a step without a timeout": (GOOD.replace("|60|20\t", "|0|20\t"), "needs a timeout"),
     "an endless visit": (f"visit|{NONCE}|999999", "too large"),
 }
 

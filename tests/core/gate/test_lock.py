@@ -1,0 +1,176 @@
+"""No request keeps a rollback from getting the change lock. Each test has its own processes and network."""
+
+import fcntl
+import subprocess
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+
+import pytest
+
+from bot.actions.container_restart import WAIT_FOR_START
+from bot.adapters.ssh import installer
+from bot.core.change import host_answer
+from bot.core.change.change import Change, HostCheck
+from bot.core.gate.table import name_command
+from tests.core.gate.test_refusals import ACTIONS, KEY, LIMITS, apply, pytestmark, send, set_sysctl  # noqa: F401
+from tests.engine.path.network import wait_for_sleeper
+from tests.fakes.gate import SYSTEMS, GateHost, frame
+from tests.fakes.host import until
+
+RESTART = ACTIONS["container.restart"]
+WAIT = name_command(RESTART.name, next(one for one in RESTART.commands if "until up" in one.template))
+ENDLESS, SLOW = f"{WAIT}|0|x|a|999999", f"{WAIT}|0|x|a|0"
+OTHER = "net.ipv4.tcp_fin_timeout"
+
+
+class Host:
+    """A gate with several sessions, all of which end with the host's PID namespace."""
+
+    def __init__(self, gate: GateHost, enter: list[str], stack: ExitStack) -> None:
+        self.gate, self.enter, self.stack = gate, enter, stack
+
+    def run(self, *argv: str | Path) -> str:
+        return subprocess.run([*self.enter, *argv], capture_output=True, text=True, check=False).stdout.strip()
+
+    def open_session(self, *requests: str) -> None:
+        """Send requests, and never read an answer."""
+        session = subprocess.Popen([*self.enter, *self.gate.argv], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        self.stack.enter_context(session)
+        assert session.stdin
+        session.stdin.write(b"".join(map(frame, requests)))
+        session.stdin.close()
+
+    def entry(self, change: Change) -> Path:
+        return self.gate.root / "ledger" / change.id
+
+    def state(self, change: Change) -> str:
+        file = self.entry(change) / "state"
+        return file.read_text().partition(" ")[0] if file.exists() else ""
+
+    def is_locked(self) -> bool:
+        with Path(self.gate.layout.lock).open() as lock:
+            try:
+                fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            except BlockingIOError:
+                return True
+        return False
+
+    def make_change(self) -> Change:
+        """Apply a change whose automatic rollback is far away."""
+        change = set_sysctl().model_copy(update={"confirm_within": 600})
+        assert isinstance(send(self.gate, "apply", change), host_answer.Applied)
+        return change
+
+    def undo_now(self, change: Change) -> tuple[str, str]:
+        said = self.run(self.gate.layout.shell, self.entry(change) / "undo", "now")
+        return said, self.run("sysctl", "-n", KEY)
+
+    def expire(self, change: Change) -> None:
+        """End the sleep of a change's automatic rollback."""
+        pid = (self.entry(change) / "deadman").read_text().split()[0]
+        children = ("cat", f"/proc/{pid}/task/{pid}/children")
+        until(lambda: self.run(*children), "the timer")
+        self.run("sh", "-c", f"kill -KILL {self.run(*children)}")
+
+
+@contextmanager
+def start_host(root: Path, system: str = "dash") -> Iterator[Host]:
+    gate = GateHost(root, system, turn=2)
+    gate.allow(*LIMITS, f"allow sysctl.set host {OTHER}")
+    with ExitStack() as stack:
+        unshare = ["unshare", "-n", "-p", "--fork", "--kill-child", "--mount-proc", "sleep", "infinity"]
+        keeper = stack.enter_context(subprocess.Popen(unshare))
+        try:
+            host = Host(gate, ["nsenter", "-t", str(wait_for_sleeper(keeper.pid)), "-n", "-m", "-p"], stack)
+            host.run("sysctl", "-w", f"{KEY}=128", f"{OTHER}=60")
+            stack.enter_context(gate.serve(host.enter))
+            yield host
+        finally:
+            keeper.kill()
+
+
+@pytest.fixture
+def host(tmp_path: Path) -> Iterator[Host]:
+    with start_host(tmp_path) as started:
+        yield started
+
+
+def write_slow_change(*records: str, reversible: bool = True, within: int = 1) -> tuple[Change, str]:
+    """A change of another key, and its request with the longest step timeout and further records."""
+    change = set_sysctl("30", key=OTHER, old="60")
+    plan = change.plan.model_copy(update={"step_limit": 600, "inverse": change.plan.inverse * reversible})
+    change = change.model_copy(update={"plan": plan, "confirm_within": within})
+    return change, "\t".join((apply(change), *records))
+
+
+@pytest.mark.parametrize("system", SYSTEMS)
+def test_undo_now_interrupts_long_steps_and_their_change_rolls_back(tmp_path: Path, system: str) -> None:
+    with start_host(tmp_path, system) as host:
+        first = host.make_change()
+        slow, request = write_slow_change(*[f"step|{ENDLESS}"] * 50)
+        host.open_session(request)
+        until(lambda: host.run("sysctl", "-n", OTHER) == "30", "the first step")
+        assert host.undo_now(first) == ("reverted", "128")
+        until(lambda: host.state(slow) == "reverted", "the other rollback")
+        assert host.run("sysctl", "-n", OTHER) == "60"
+
+
+def test_the_automatic_rollback_does_not_cut_off_an_irreversible_step(host: Host) -> None:
+    first = host.make_change()
+    slow, request = write_slow_change(f"step|{ENDLESS}", reversible=False)
+    host.open_session(request)
+    until(lambda: host.run("sysctl", "-n", OTHER) == "30", "the first step")
+    host.expire(first)
+    until(lambda: host.state(first) == "reverted", "the rollback")
+    assert host.state(slow) == "underway"
+    assert WAIT_FOR_START in host.run("sh", "-c", "cat /proc/[0-9]*/cmdline")
+
+
+@pytest.mark.parametrize(("verb", "kind"), [("apply", "pre"), ("inquire", "pre"), ("confirm", "post")])
+def test_a_stream_of_requests_with_slow_checks_does_not_starve_a_rollback(host: Host, verb: str, kind: str) -> None:
+    first = host.make_change()
+    slow, request = write_slow_change(*[f"{kind}|{SLOW}|equals|"] * 30, within=600)
+    if verb == "confirm":
+        host.open_session(apply(slow))
+        until(lambda: host.state(slow) == "applied", "the change")
+        plan = host.entry(slow) / "change"  # as if the checks had been fast when it was applied
+        plan.write_text("netdiag-gate 1\n" + request.partition("\t")[2].replace("\t", "\n") + "\n")
+        until(lambda: not host.is_locked(), "the end of the change")
+    for _ in range(4):
+        host.open_session(*[request.replace("apply", verb, 1)] * 8)
+    until(host.is_locked, "a request")
+    host.expire(first)
+    until(lambda: host.state(first) == "reverted", "the rollback")
+
+
+def test_a_slow_automatic_rollback_gives_way_and_does_not_start_again_forever(host: Host) -> None:
+    first = host.make_change()
+    slow, request = write_slow_change(f"undo|{ENDLESS}")
+    host.open_session(request)
+    for _ in range(3):
+        until(lambda: host.state(slow) == "applied" and (host.gate.root / "lock.step").exists(), "the slow rollback")
+        assert host.undo_now(first)[1] == "128"
+    assert host.state(slow) == "unrestored"
+
+
+def test_a_client_that_does_not_read_does_not_hold_the_lock(host: Host) -> None:
+    host.make_change()
+    long = HostCheck(about="", argv=("systemctl", "show", "-p", "MainPID", "a.service"), expect="")
+    (host.gate.root / "bin/systemctl").write_text("#!/bin/sh\nseq 1000\n")
+    (host.gate.root / "bin/systemctl").chmod(0o755)
+    change = set_sysctl().model_copy(update={"action": "service.reload"})
+    update = {"precondition": (long,) * 30, "steps": (("systemctl", "reload", "nginx.service"),)}
+    plan = change.plan.model_copy(update=update | {"verify": (), "inverse": ()})
+    host.open_session(apply(change.model_copy(update={"plan": plan})))
+    until(lambda: host.state(change) == "stale", "an answer that exceeds the pipe")
+    until(lambda: not host.is_locked(), "the lock")
+    assert f"{change.id}: exit status" not in host.gate.syslog.read_text()
+
+
+def test_a_request_gives_up_the_lock_even_if_nobody_waits(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(installer, "MAX_HOLD", 1)
+    with start_host(tmp_path) as host:
+        _, request = write_slow_change(*[f"pre|{SLOW}|equals|"] * 90)
+        answer = host.gate.ask(request)
+    assert f"result refused busy {b'the request held the lock for too long'.hex()}" in answer.stdout.decode()
