@@ -103,7 +103,7 @@ function missing(action, pid, subject, partial,   n, word, r, m, rule, k) {
 }
 
 # --- visits ---
-function visit(   r, word, value, name, pid, n, k, denied, out, seen) {
+function visit(   r, word, value, name, pid, n, k, denied, out, seen, entry, refusals, probes) {
   for (r = 4; r <= RECORDS; r++) if (RECORD[r] ~ /^with\|/) {
     if (split(RECORD[r], word, "|") != 3 || !(word[2] in PARAMETER)) refuse("unknown parameter " word[2] ": " reinstall)
     value[word[2]] = need(word[3], PARAMETER[word[2]], word[2])
@@ -125,14 +125,17 @@ function visit(   r, word, value, name, pid, n, k, denied, out, seen) {
   if (denied["flow_capture"] != "") value["capture_pids"] = ""
   out = "mark=@" need(HEAD[2], "[a-z0-9]+", "nonce") "\n"
   for (name in value) out = out "export " name "=" quote(value[name]) "\n"
+  # What the visit sends or captures comes first, because syslog truncates long lines.
+  n = split("flow_to flow_port flow_protocol flow_pid flow_attempts capture_pids expected_paths", word, " ")
+  for (k = 1; k <= n; k++) if (value[word[k]] != "") entry = entry " " word[k] "=" substr(value[word[k]], 1, 200)
   out = out ". \"$DIR/current/visit\"\n"
   for (r = 4; r <= RECORDS; r++) if (RECORD[r] !~ /^with\|/) {
     split(need(RECORD[r], "probe[|][a-z][a-z0-9_]*[.][0-9a-f]+", "record"), word, "[|.]"); name = word[2]
     if (seen[name]++) refuse("probe " name " is named twice")
-    if (denied[name] == "") out = out "gate_probe " quote(name "." word[3]) "\n"
-    else out = out "gate_log " quote("refused: " denied[name]) "; gate_skip " name " " quote(denied[name]) "\n"
+    if (denied[name] == "") { out = out "gate_probe " quote(name "." word[3]) "\n"; probes = probes " " name }
+    else { out = out "gate_skip " name " " quote(denied[name]) "\n"; refusals = refusals " refused: " denied[name] ";" }
   }
-  return out "run_visit " number(HEAD[3], 3000, "interval")
+  return "gate_log " quote(substr("visit:" refusals entry " probes:" probes, 1, 1000)) "\n" out "run_visit " number(HEAD[3], 3000, "interval")
 }
 
 # --- changes ---

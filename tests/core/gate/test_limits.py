@@ -9,12 +9,15 @@ import pytest
 from bot.core.change import host_answer
 from bot.core.change.change import Argv, HostCheck
 from bot.core.gate.table import name_command
+from bot.core.path.flow import Flow, ask_about
+from bot.probes import flow_attempts
 from tests.core.gate.test_refusals import (  # noqa: F401
     ACTIONS,
     GOOD,
     KEY,
     LIMITS,
     NONCE,
+    PROBES,
     apply,
     gate,
     pytestmark,
@@ -22,6 +25,7 @@ from tests.core.gate.test_refusals import (  # noqa: F401
     send,
     served,
     set_sysctl,
+    visit,
 )
 from tests.fakes.gate import GateHost
 
@@ -124,3 +128,16 @@ def test_the_scripts_reveal_no_files_and_no_services_without_a_rule(gate: GateHo
 
 def test_a_flow_needs_its_port_protocol_and_pid(gate: GateHost) -> None:
     assert "incomplete" in gate.ask(f"visit|{NONCE}|1\twith|flow_to|127.0.0.1\twith|flow_protocol|tcp").refusal
+
+
+def test_each_visit_is_logged_in_one_line(gate: GateHost) -> None:
+    probe = ask_about(flow_attempts.PROBE, Flow(to="127.0.0.1", port=9, attempts=1))
+    visit(gate, PROBES["identity"], PROBES["netns"])
+    visit(gate, probe)
+    gate.allow("allow read", "allow connect host")
+    visit(gate, probe)
+    plain, refused, connected = gate.syslog.read_text().splitlines()
+    assert plain == "visit: probes: identity netns"
+    assert refused.startswith(f"visit: refused: {gate.limits} needs the line `allow connect host 127.0.0.1 9 tcp`;")
+    flow = "flow_to=127.0.0.1 flow_port=9 flow_protocol=tcp flow_pid=0 flow_attempts=1"
+    assert connected == f"visit: {flow} probes: flow_attempts"
