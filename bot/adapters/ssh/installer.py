@@ -49,7 +49,7 @@ def list_files(
     )
     scripts = {"hello": HELLO, "greet": 'echo "netdiag-hello $1"', "preflight": PREFLIGHT, **SCRIPTS}
     variants = (*probes.catalog().values(), EVERY_LISTENER, widen_probe(""))
-    library = list_library_files(layout)
+    library, targets = list_library_files(layout), read_script(requests.__name__, "targets.sh")
     return {
         "gate": f"#!/bin/sh\n{gate}",
         "gate.awk": read_script(requests.__name__, "gate.awk"),
@@ -57,7 +57,8 @@ def list_files(
         "table": write_table(actions.catalog().values()),
         "visit": compose_library(),
         **library,
-        "change": library["change"] + read_script(requests.__name__, "change.sh", MAX_HOLD=MAX_HOLD),
+        "change": library["change"] + read_script(requests.__name__, "change.sh", MAX_HOLD=MAX_HOLD) + targets,
+        "targets": targets,
         **{f"scripts/{name}": f"{text}\n" for name, text in scripts.items()},
         **{f"probes/{name_probe_file(probe)}": compose_probe_file(probe) for probe in variants},
     }

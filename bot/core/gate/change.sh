@@ -9,6 +9,3 @@ report() {
   timeout -s KILL 5 logger -t netdiag-gate -p authpriv.notice -- "change $ID: $outcome" >/dev/null 2>&1 8>&- 9>&-
   return "$2"
 }
-
-# named PID NAME: the limits allow a process by its name, and its pid may have been reused since the request was checked.
-named() { { IFS= read -r name <"/proc/$1/comm"; } 2>/dev/null && [ "$name" = "$2" ]; }

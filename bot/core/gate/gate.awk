@@ -124,7 +124,8 @@ function visit(   r, word, value, name, pid, n, k, denied, out, seen, entry, ref
   if (denied["expected_paths"] != "") value["expected_paths"] = ""
   if (denied["flow_capture"] != "") value["capture_pids"] = ""
   out = "mark=@" need(HEAD[2], "[a-z0-9]+", "nonce") "\n"
-  for (name in value) out = out "export " name "=" quote(value[name]) "\n"
+  # gawk 5.2 corrupts its memory if a function gets an element that was never assigned.
+  for (name in value) out = out "export " name "=" quote(value[name] "") "\n"
   # What the visit sends or captures comes first, because syslog truncates long lines.
   n = split("flow_to flow_port flow_protocol flow_pid flow_attempts capture_pids expected_paths", word, " ")
   for (k = 1; k <= n; k++) if (value[word[k]] != "") entry = entry " " word[k] "=" substr(value[word[k]], 1, 200)
@@ -151,14 +152,26 @@ function fill(text, as,   out, hole, at, value) {
   }
   return out text
 }
+# Returns the whole name of a process. Sets PLACE if it is in a container, and GUARD to check both again before a step.
+function inspect_process(id,   file, line, lines, name, field) {
+  file = "/proc/" id "/comm"
+  while ((getline line <file) > 0) name = name (lines++ ? "\n" : "") line
+  close(file); file = "/proc/" id "/status"
+  # A thread has a name of its own, but a signal to it reaches its whole process.
+  while ((getline line <file) > 0) if (split(line, field, " ") == 2 && field[1] == "Tgid:" && field[2] != id)
+    deny(id " is a thread, not a process")
+  close(file)
+  if (system("[ ! -e /proc/" id "/ns/net ] || { . " quote(dir "/current/targets") "; on_host " id "; }")) PLACE = id
+  GUARD = GUARD (PLACE == id ? "named_anywhere " : "named ") id " " quote(name) " && "
+  return name
+}
 function look_up(kind, id,   source, name) { # the name that limits use for a pid or a container ID
-  if (kind == "process") {
-    source = "/proc/" id "/comm"; getline name <source; GUARD = GUARD "named " id " " quote(name) " && "
-  } else {
+  if (kind == "process") name = inspect_process(id)
+  else {
     source = "cd /var/log/containers 2>/dev/null && ls -d -- *-" id ".log 2>/dev/null"
-    source | getline name; sub(/-[0-9a-f]+[.]log$/, "", name)
+    source | getline name; close(source); sub(/-[0-9a-f]+[.]log$/, "", name)
   }
-  close(source); gsub(/[^A-Za-z0-9_.:@-]/, "_", name)
+  gsub(/[^A-Za-z0-9_.:@-]/, "_", name)
   return name == "" ? "-" : name
 }
 function deny(why) { if (DENIED == "") DENIED = why }
@@ -170,7 +183,7 @@ function add(record,   n, word, kind, checks, m, shape, pid, k, at, part, j, pie
   # command, ID, action, role, place, template, target, values, proof, its output, holes
   m = split(COMMAND[word[2]], shape, "\t"); checks = kind ~ /^(pre|post|same|last)$/
   if (n != m - 7 + 2 * checks || checks && shape[4] != "read") refuse("malformed record for " word[2])
-  pid = need(word[3], shape[5] == "anywhere" ? NUMBER : "0", "pid"); split("", HOLE); GUARD = ""
+  pid = need(word[3], shape[5] == "anywhere" ? NUMBER : "0", "pid"); split("", HOLE); GUARD = ""; PLACE = pid
   for (k = 11; k <= m; k++) {
     at = index(shape[k], "="); j = substr(shape[k], 1, at - 1)
     if (length(word[k - 7]) > (j ~ /[.]$/ ? 32768 : 400)) refuse(j " is too long")
@@ -184,16 +197,18 @@ function add(record,   n, word, kind, checks, m, shape, pid, k, at, part, j, pie
   gsub(/ /, "|", shape[7]); gsub(/ /, "|", shape[8]); target = fill(shape[7], "limit")
   subject = target (shape[7] != "" && shape[8] != "" ? "|" : "") fill(shape[8], "limit")
   if (shape[4] != "read") {
-    why = shape[4] == "change" ? missing(shape[3], pid, subject) : "this command may only restore a state that the host had"
+    why = shape[4] == "change" ? missing(shape[3], PLACE, subject) : "this command may only restore a state that the host had"
     # A rollback may leave the allowed values, but only for one that the host has now, or had before a confirmed change.
     proven = kind == "undo" && shape[9] != "" && (pid, flatten(fill(shape[9], "argv")), flatten(fill(shape[10], "argv"))) in PROVEN
     if (proven) PROOFS = PROOFS "proven" substr(record, 5) "\n"
-    if (proven || kind == "step" && (substr(record, 5)) in RESTORES && !UNCHECKED) why = missing(shape[3], pid, target, 1)
+    if (proven || kind == "step" && (substr(record, 5)) in RESTORES && !UNCHECKED) why = missing(shape[3], PLACE, target, 1)
     deny(why)
+    # Limits see both as one word, which a wildcard for tables would match.
+    if (shape[7] ~ /<table><type>/ && HOLE["table"] != "" && HOLE["type"] != "") deny("a rule has a table or a type, not both")
     SUMMARY = SUMMARY flatten((kind == "step" ? "" : kind) " " shape[3] " pid=" pid " " subject)
     SUMMARY = SUMMARY " (" flatten(fill(shape[6], "argv")) ")\n"
     if (kind == "step") CHANGES = 1
-  } else if (shape[7] != "") READ_DENIED = READ_DENIED != "" ? READ_DENIED : missing(shape[3], pid, target, 1)
+  } else if (shape[7] != "") READ_DENIED = READ_DENIED != "" ? READ_DENIED : missing(shape[3], PLACE, target, 1)
   if (!checks)
     argv = (kind == "step" ? "SAME && " : "") GUARD "act " kind " " (COUNT[kind]++) argv (kind == "undo" ? "" : " || return 1")
   else argv = "check " kind " " (COUNT[kind]++) " " need(word[n - 1], "equals|differs", "comparison") " " quote(word[n]) argv " || ok=1"

@@ -37,7 +37,7 @@ def compare_with_root_mode(gate: GateHost, change: Change) -> str:
     answer = gate.ask(request_change("apply", change, CATALOG))
     assert not answer.refusal
     entry, functions, _ = answer.stdout.decode().split("\0")
-    functions = re.sub(r"named \d+ '[^']*' && ", "", functions)  # only the gate needs to check a process's name
+    functions = re.sub(r"named\w* \d+ '[^']*' && ", "", functions)  # only the gate needs to check a process's name
     root = host_program.compose_apply_program(change, nonce="0", now=0)
     root += host_program.compose_confirm_program(change, nonce="0")
     settings, *defined = re.split(r"^(?=[A-Z]+\(\) \{$)", functions, flags=re.MULTILINE)

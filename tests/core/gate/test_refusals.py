@@ -203,9 +203,11 @@ def test_an_unconfirmed_change_rolls_back_and_can_be_inquired_after_the_limits_t
 def test_a_process_must_still_have_its_name_when_a_slow_change_reaches_it(gate: GateHost) -> None:
     """A process that renames itself stands in for a reused pid."""
     rename = "read -r _; printf other >/proc/$$/comm; echo; read -r _"
-    with subprocess.Popen(["sh", "-c", rename], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as target:
+    argv = ["nsenter", "-t", str(gate.process.pid), "-n", "sh", "-c", f"echo; {rename}"]
+    with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as target:
         assert target.stdin
         assert target.stdout
+        target.stdout.readline()
         step = ("sh", "-c", TERMINATE, "sh", str(target.pid), "1", "1")
         plan = set_sysctl().plan.model_copy(update={"steps": (step,), "precondition": (), "verify": (), "inverse": ()})
         gate.allow("allow read", "allow process.terminate host sh")

@@ -1,0 +1,162 @@
+"""A command affects only the target that its rule names, on a real kernel."""
+
+# ruff: noqa: F811 - the fixtures are imported
+import subprocess
+import sys
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+
+from tests.core.gate.test_limits import check, write_record
+from tests.core.gate.test_refusals import IDS, gate, inside, pytestmark, served  # noqa: F401
+from tests.engine.path.network import wait_for_sleeper
+from tests.fakes.gate import GateHost
+
+NAME_ITSELF = """
+import pathlib, sys, threading
+def name_thread():
+    pathlib.Path("/proc/thread-self/comm").write_text("worker")
+    print(threading.get_native_id(), flush=True)
+    sys.stdin.read()
+pathlib.Path("/proc/self/comm").write_text(sys.argv[1])
+threading.Thread(target=name_thread).start()
+"""
+
+
+def run_step(gate: GateHost, record: str) -> bytes:
+    answer = gate.ask(f"apply|0|{next(IDS)}||{int(time.time())}|60|30\t{record}")
+    assert not answer.refusal
+    return answer.stdout
+
+
+def terminate(pid: int) -> str:
+    return write_record("step", "process.terminate", "kill", process=str(pid), start="1", seconds="1")
+
+
+@contextmanager
+def start(gate: GateHost, *argv: str) -> Iterator[subprocess.Popen[bytes]]:
+    enter = ["nsenter", "-t", str(gate.process.pid), "-n"]
+    with subprocess.Popen([*enter, *argv], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+        try:
+            yield process
+        finally:
+            process.kill()
+
+
+@pytest.mark.parametrize(
+    ("unshare", "place"),
+    [([], "host"), (["-m"], "host"), (["-n"], "anywhere"), (["-p", "--fork", "--kill-child"], "anywhere")],
+)
+def test_a_host_rule_excludes_the_processes_of_containers(gate: GateHost, unshare: Sequence[str], place: str) -> None:
+    with start(gate, "unshare", *unshare, "sleep", "600") as process:
+        pid = wait_for_sleeper(process.pid)
+        for action, record in {
+            "process.terminate": terminate(pid),
+            "process.realtime": write_record("step", "process.realtime", "--rr", process=str(pid)),
+        }.items():
+            gate.allow("allow read", f"allow {action} host sleep")
+            needed = f"{gate.limits} needs the line `allow {action} anywhere sleep`"
+            assert check(gate, record) == ("" if place == "host" else needed)
+        gate.allow("allow read", f"allow process.terminate {place} sleep")
+        assert b"result applied" in run_step(gate, terminate(pid))
+
+
+def test_a_container_that_shares_the_hosts_network_and_pids_is_not_the_host(gate: GateHost, tmp_path: Path) -> None:
+    script = """
+        mount -t tmpfs none "$0"; cd "$0"
+        for name in usr bin lib lib64; do [ ! -d "/$name" ] || { mkdir $name; mount -o bind,ro "/$name" $name; }; done
+        exec chroot . sleep 600"""
+    gate.allow("allow read", "allow process.terminate host sleep")
+    with start(gate, "unshare", "-m", "sh", "-ec", script, str(tmp_path)) as process:
+        assert "anywhere sleep`" in check(gate, terminate(wait_for_sleeper(process.pid)))
+
+
+@pytest.mark.parametrize(("name", "word"), [("db", "db"), ("worker\nx", "worker_x"), ("worker\n", "worker_")])
+def test_a_process_name_is_neither_a_threads_name_nor_its_first_line(gate: GateHost, name: str, word: str) -> None:
+    gate.allow("allow read", "allow process.terminate host worker")
+    with start(gate, sys.executable, "-IS", "-c", NAME_ITSELF, name) as process:
+        assert process.stdout
+        assert "is a thread" in check(gate, terminate(int(process.stdout.readline())))
+        assert f"host {word}`" in check(gate, terminate(process.pid))
+        gate.allow("allow read", f"allow process.terminate host {word}")
+        run_step(gate, terminate(process.pid))
+        assert process.wait(60) == -15
+
+
+@pytest.fixture
+def router(gate: GateHost) -> GateHost:
+    if Path(gate.layout.shell).resolve().name == "busybox":
+        pytest.skip("this busybox prefers its own ip, and the actions need that of iproute2")
+    inside(gate, "sh", "-c", "while ip rule del priority 100 2>&-; do :; done")
+    return gate
+
+
+NARROW, WIDE = "from 10.5.0.0/16 to 10.6.0.0/16 lookup 100", "from all lookup 100"
+RULES = {
+    "omitted networks": ([NARROW], {}, None),
+    "a network of every address": ([NARROW], {"src": "0.0.0.0/0", "to": "0.0.0.0/0"}, None),
+    "an omitted table": ([WIDE], {"table": ""}, None),
+    "table 0": ([WIDE], {"table": "0"}, None),
+    "an omitted interface": (["from all iif lo lookup 100"], {}, None),
+    "an omitted mask": (["fwmark 0x1/0xff lookup 100", "fwmark 0x1 lookup 100"], {"fwmark": "0x1"}, None),
+    "an exact rule before another match": ([WIDE, NARROW], {}, WIDE),
+    "an exact rule after another table's": (["from all lookup 7", WIDE], {}, WIDE),
+    "a table that is listed by its name": (["from all lookup main"], {"table": "254"}, "from all lookup main"),
+    "a missing interface": (["iif gone lookup 100"], {"iif": "gone"}, "from all iif gone [detached] lookup 100"),
+    "a blackhole": (["from all blackhole"], {"table": "", "type": "blackhole"}, "from all blackhole"),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize(("rules", "asked", "deleted"), RULES.values(), ids=RULES)
+def test_only_the_exact_rule_is_deleted(router: GateHost, rules: list[str], asked: dict, deleted: str | None) -> None:
+    router.allow("allow read", "allow rule.delete host 100")
+    adding = "".join(f"ip rule add priority 100 {rule}; " for rule in rules)
+    before = inside(router, "sh", "-ec", f"{adding}ip rule")
+    holes = {"family": "-4", "priority": "100", "src": "all", "table": "100"}
+    run_step(router, write_record("step", "rule.delete", "rule delete", **holes | asked))
+    gone = set(before.splitlines()) - set(inside(router, "ip", "rule").splitlines())
+    assert [" ".join(line.split()[1:]) for line in gone] == [deleted] * bool(deleted)
+
+
+LINK = """
+ip link del v0 2>&- || :; ip link add v0 up type veth peer name v1; ip link set v1 up
+ip address add 10.0.0.1/24 dev v0; ip address add fd00::1/64 dev v0 nodad
+"""
+V4, V6 = "10.9.0.0/16", "fd09::/64"
+VIA, DIRECT, SIX = f"{V4} via 10.0.0.2 dev v0", f"{V4} dev v0", {"family": "-6", "to": V6, "metric": "1024"}
+ROUTES = {
+    "an omitted gateway": ([VIA], {"dev": "v0"}, None),
+    "an omitted interface": ([DIRECT], {}, None),
+    "metric 0": ([f"{DIRECT} metric 5"], {"dev": "v0"}, None),
+    "multipath": ([f"{V4} nexthop via 10.0.0.2 nexthop via 10.0.0.3"], {"via": "10.0.0.2", "dev": "v0"}, None),
+    "an option that skips the exact route": ([DIRECT, f"{VIA} proto static"], {"dev": "v0", "proto": "static"}, None),
+    "another type in IPv6": ([f"{V6} dev v0"], {**SIX, "type": "blackhole"}, None),
+    "an exact route before a backup": ([DIRECT, f"{VIA} metric 5"], {"dev": "v0"}, DIRECT),
+    "an exact backup": ([DIRECT, f"{VIA} metric 5"], {"via": "10.0.0.2", "dev": "v0", "metric": "5"}, VIA),
+    "an origin that is listed by its name": ([f"{VIA} proto 4"], {"via": "10.0.0.2", "dev": "v0", "proto": "4"}, VIA),
+    "an IPv6 blackhole": ([f"blackhole {V6}"], {**SIX, "type": "blackhole"}, f"blackhole {V6}"),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize(("routes", "asked", "deleted"), ROUTES.values(), ids=ROUTES)
+def test_only_the_exact_route_is_deleted(router: GateHost, routes: list[str], asked: dict, deleted: str | None) -> None:
+    router.allow("allow read", "allow route.delete host")
+    listing = f"ip -o route show {V4}; ip -o -6 route show {V6}"
+    adding = "".join(f"ip route append {route}; " for route in routes)
+    before = inside(router, "sh", "-ec", f"{LINK}{adding}{listing}").replace("linkdown", "")
+    holes = {"family": "-4", "type": "unicast", "to": V4, "table": "main", "metric": "0"}
+    run_step(router, write_record("step", "route.delete", "route delete", **holes | asked))
+    after = inside(router, "sh", "-c", listing).replace("linkdown", "")
+    gone = {" ".join(line.split()) for line in before.splitlines()} - {
+        " ".join(line.split()) for line in after.splitlines()
+    }
+    assert [line[: len(deleted or line)] for line in gone] == [deleted] * bool(deleted)
+
+
+def test_a_wildcard_for_tables_allows_no_blackhole(gate: GateHost) -> None:
+    gate.allow("allow read", "allow rule.add host 100 all - vpn*")
+    holes = {"family": "-4", "priority": "100", "src": "all", "table": "vpn", "type": "blackhole"}
+    assert "not both" in check(gate, write_record("step", "rule.add", "rule add", **holes))
