@@ -20,6 +20,8 @@ from bot.probes.listen_queues import EVERY_LISTENER
 from bot.probes.sysctl_net import widen_probe
 
 DIRECTORY = GATE.rpartition("/")[0]
+PLACES = (DIRECTORY, "/var/lib/netdiag-gate", "/etc/netdiag-gate")
+"""The installer uses the first of these that is neither read-only nor noexec."""
 MAX_PER_HOUR = 100
 MAX_HOLD = 1800
 """Seconds of holding the change lock after which a request starts no further command."""
@@ -43,7 +45,8 @@ def list_files(
     directory: str = DIRECTORY, limits: str = LIMITS, layout: HostLayout = DEFAULT_LAYOUT
 ) -> Mapping[str, str]:
     """The files of one release by their path below `directory`/current, including those of plugins."""
-    places = {"DIR": directory, "LIMITS": limits, "LEDGER": layout.ledger, "SEARCH_PATH": layout.path}
+    # The installer rewrites DIR, and sets KEYS to the user's authorized_keys.
+    places = {"DIR": directory, "KEYS": "", "LIMITS": limits, "LEDGER": layout.ledger, "SEARCH_PATH": layout.path}
     gate = read_script(
         requests.__name__, "gate.sh", **places, PROTOCOL=PROTOCOL, MAX_PER_HOUR=MAX_PER_HOUR, REINSTALL=REINSTALL
     )
@@ -83,8 +86,9 @@ def write_installer(keys: Sequence[str], user: str = "netdiag", source: str = ""
         end = f"END_{make_digest(text)}"  # a text cannot contain its own digest
         unpack += f"cat >{quote(name)} <<'{end}'\n{text}{end}\n"
     lines = "\n".join(dict.fromkeys(restrict_key(key, source) for key in keys))
-    places = {"DIR": DIRECTORY, "LIMITS": LIMITS, "FIRST_LIMITS": FIRST_LIMITS, "ROOT_RULE": SUDO_RULE}
-    main = read_script(requests.__name__, "install.sh", LOGIN=user, AUTHORIZED_KEYS=lines, **places)
+    places = {"PLACES": " ".join(PLACES), "LIMITS": LIMITS, "FIRST_LIMITS": FIRST_LIMITS, "ROOT_RULE": SUDO_RULE}
+    main = read_script(requests.__name__, "sessions.sh")
+    main += read_script(requests.__name__, "install.sh", LOGIN=user, AUTHORIZED_KEYS=lines, **places)
     # Nothing runs before the last line, so a truncated copy changes nothing.
     head = "#!/bin/sh\n# Installs the netdiag gate. Run as root: sh FILE [install | prune | uninstall]\n"
     return f'{head}main() {{\n{main}}}\nunpack() {{\n{unpack}}}\nmain "$@"\n'

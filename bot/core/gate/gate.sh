@@ -38,10 +38,27 @@ gate_change() { # verb, settings, the functions that the rollback needs too, the
   gate_log "$1 $ID: exit status $gate_status"
   return $gate_status
 }
+gate_read_keys() { # sets $gate_keys to the lines of authorized_keys that are not comments
+  gate_keys=$gate_nl
+  while read -r gate_key || [ -n "$gate_key" ]; do
+    case $gate_key in '' | '#'*) ;; *) gate_keys=$gate_keys$gate_key$gate_nl ;; esac
+  done <"$KEYS"
+} 2>/dev/null
+gate_is_authorized() { # sshd checks a key only once, and does not say which one it was: all of them must still be there
+  [ -n "$KEYS" ] || return 0
+  gate_read_keys
+  gate_unchecked=${gate_first_keys#"$gate_nl"}
+  [ -n "$gate_unchecked" ] || return 1
+  while [ -n "$gate_unchecked" ]; do
+    case $gate_keys in *"$gate_nl${gate_unchecked%%"$gate_nl"*}$gate_nl"*) ;; *) return 1 ;; esac
+    gate_unchecked=${gate_unchecked#*"$gate_nl"}
+  done
+}
 gate_serve() {
   export PATH="$SEARCH_PATH" LC_ALL=C NETDIAG_LIMITS="$LIMITS"; unset IFS ENV BASH_ENV CDPATH; cd / || exit
   gate_nl='
 '
+  [ -z "$KEYS" ] || { gate_read_keys; gate_first_keys=$gate_keys; }
   while gate_program=$(
     # shellcheck disable=SC3045 # dash, bash and busybox have these limits, which stop an endless request
     { ulimit -d 65536; ulimit -t 10; } 2>/dev/null
@@ -49,6 +66,7 @@ gate_serve() {
       awk -v dir="$DIR" -v limits="$LIMITS" -v ledger="$LEDGER" -v protocol="$PROTOCOL" -v reinstall="$REINSTALL" \
         -f "$DIR/current/gate.awk"
   ); do
+    gate_is_authorized || { gate_program="a key was removed from $KEYS"; break; }
     gate_frame=${gate_program%%"$gate_nl"*}
     printf 'b%s\n' "$gate_frame"
     ( eval "${gate_program#*"$gate_nl"}" ) </dev/null

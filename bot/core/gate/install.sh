@@ -1,16 +1,154 @@
 # Installs, upgrades or removes the gate. The generated function `unpack` writes its files into the current directory.
+# shellcheck disable=SC2016 # the commands for `on_failure` are expanded when they run
 
 set -eu; umask 022; PATH=/usr/sbin:/usr/bin:/sbin:/bin
-home=/home/$LOGIN sudoers=/etc/sudoers.d/netdiag-gate marker='netdiag gate' changed=
+home=/home/$LOGIN sudoers=/etc/sudoers.d/netdiag-gate marker='netdiag gate'
+keys=$home/.ssh/authorized_keys changed= upgraded= revoked= undo= leftovers=
+
 fail() { echo "netdiag gate: $1" >&2; exit 1; }
-put() { # file, mode, text; a name with a dot is ignored by sudo until it has been checked
-  [ ! -f "$1" ] || [ -L "$1" ] || [ "$(cat "$1")" != "$3" ] || return 0
-  rm -f "$1.new"; printf '%s\n' "$3" >"$1.new"; chmod "$2" "$1.new"
-  [ "$1" != $sudoers ] || visudo -qcf "$1.new" || { rm -f "$1.new"; fail "sudo rejects the rule"; }
-  mv -f "$1.new" "$1"; changed=yes
-}
+on_failure() { undo="$1; $undo"; } # command; they run in reverse order
 checksums() ( cd "$1" && cksum ./* ./*/* || : ) 2>/dev/null # minimal hosts have no diff
 revision() { cat "$DIR/$1/security-revision" 2>/dev/null || echo 0; }
+
+make_directory() {
+  [ ! -d "$1" ] || return 0
+  make_directory "$(dirname "$1")" && mkdir "$1" || return
+  on_failure "rmdir $1"
+}
+
+set_aside() { # path, and "ln" to leave it in place too; it comes back on failure, and is removed on success
+  rm -rf "$1.old"
+  if [ -e "$1" ] || [ -L "$1" ]; then
+    "${2:-mv}" "$1" "$1.old"; on_failure "rm -rf $1; mv $1.old $1"; leftovers="$leftovers $1.old"
+  else on_failure "rm -rf $1"
+  fi
+}
+
+put() { # file, mode, text; a name with a dot is ignored by sudo until it has been checked
+  [ ! -f "$1" ] || [ -L "$1" ] || [ "$(cat "$1")" != "$3" ] || return 0
+  rm -f "$1.new"; on_failure "rm -f $1.new"
+  printf '%s\n' "$3" >"$1.new"; chmod "$2" "$1.new"
+  [ "$1" != $sudoers ] || visudo -qcf "$1.new" || fail 'sudo rejects the rule'
+  set_aside "$1" ln; mv -f "$1.new" "$1"; changed=yes
+}
+
+can_hold_gate() { # directory; it must not be read-only or noexec, and only root may be able to replace it
+  make_directory "$1" && [ -z "$(find -L "${1%/*}" -prune \( ! -user 0 -o -perm /022 \))" ] || return
+  printf '#!/bin/sh\n' >"$1/test" && chmod 755 "$1/test" && "$1/test" && usable=yes || usable=
+  rm -f "$1/test"
+  [ -n "$usable" ]
+} 2>/dev/null
+
+choose_directory() { # sets $DIR; an installed gate stays where it is
+  installed=
+  for DIR in $PLACES; do [ ! -d "$DIR/current" ] || installed="$installed $DIR"; done
+  for DIR in $installed $PLACES; do
+    ! can_hold_gate "$DIR" || return 0
+    eval "$undo" 2>/dev/null || :
+    undo=
+  done
+  fail "none of these directories can be written only by root and run programs: $PLACES"
+}
+
+add_user() {
+  on_failure 'remove_user >/dev/null 2>&1'
+  if command -v useradd >/dev/null; then useradd --system -M -d "$home" -s /bin/sh -c "$marker" -p '*' "$LOGIN"
+  else adduser -S -H -h "$home" -s /bin/sh -g "$marker" "$LOGIN"; echo "$LOGIN:*" | chpasswd -e >/dev/null
+  fi
+}
+
+remove_user() { if command -v userdel >/dev/null; then userdel -f "$LOGIN"; else deluser "$LOGIN"; fi; }
+
+install_files() {
+  rm -rf "$DIR/new"; on_failure 'rm -rf "$DIR/new"'; mkdir -p "$DIR/new/probes" "$DIR/new/scripts"
+  (cd "$DIR/new"; unpack)
+  gate=$(sed "s|^DIR=.*|DIR=$DIR|; s|^KEYS=.*|KEYS=$keys|" "$DIR/new/gate")
+  printf '%s\n' "$gate" >"$DIR/new/gate"
+  if [ "$(checksums "$DIR/new")" = "$(checksums "$DIR/current")" ]; then rm -r "$DIR/new"
+  else
+    # The previous release stays, so that a bot that has not been upgraded yet keeps working.
+    if [ -d "$DIR/current" ]; then
+      set_aside "$DIR/previous"; mv "$DIR/current" "$DIR/previous"; on_failure 'mv "$DIR/previous" "$DIR/current"'
+    fi
+    mv "$DIR/new" "$DIR/current"; on_failure 'rm -rf "$DIR/current"'
+    changed=yes upgraded=yes
+  fi
+  put "$DIR/gate" 755 "$gate"
+}
+
+install_keys() {
+  authorized=$(printf '%s\n' "$AUTHORIZED_KEYS" | sed "s|sudo -n [^\"]*|sudo -n $DIR/gate|")
+  # Adding a key does not disturb the sessions of the others.
+  if cat "$keys" "${keys}2" 2>/dev/null | grep . | grep -qvxF "$authorized"; then revoked=yes; fi
+  make_directory "$home"
+  [ ! -L "$home/.ssh" ] || set_aside "$home/.ssh"
+  make_directory "$home/.ssh"
+  [ ! -e "${keys}2" ] || { set_aside "${keys}2"; changed=yes; }
+  put "$keys" 644 "$authorized"
+  # The home directory belongs to root, so that the user cannot change what its key may do.
+  on_failure "chown -hR $(stat -c %u:%g "$home") $home"; chown -hR 0:0 "$home"
+  for directory in "$home" "$home/.ssh"; do
+    on_failure "chmod $(stat -c %a "$directory") $directory"; chmod 755 "$directory"
+  done
+}
+
+install_gate() {
+  command -v visudo >/dev/null || fail 'install sudo first'
+  trap 'set +e; eval "$undo"' EXIT
+  trap 'exit 1' HUP INT TERM PIPE
+  choose_directory
+  install_files
+  make_directory "${LIMITS%/*}"
+  [ -e "$LIMITS" ] || [ -L "$LIMITS" ] || put "$LIMITS" 644 "$FIRST_LIMITS"
+  put $sudoers 440 "$LOGIN ALL=(root) NOPASSWD: $DIR/gate \"\""
+  install_keys
+  [ -n "$account" ] || add_user
+  if [ -n "$(find "$DIR" "$home/.ssh" $sudoers ! -type l \( ! -user 0 -o -perm /022 \))" ]; then
+    chown -hR 0:0 "$DIR" $sudoers; chmod -R go-w "$DIR" "$home/.ssh" $sudoers; changed=yes
+  fi
+  ! command -v restorecon >/dev/null || restorecon -R "$home" "$DIR"
+  if [ "$(cat /etc/sudoers.d/netdiag 2>/dev/null)" = "$LOGIN $ROOT_RULE" ]; then
+    set_aside /etc/sudoers.d/netdiag; changed=yes
+  fi
+  # The key can name any installed probe, so those with a known vulnerability must not wait for `prune`.
+  if [ -d "$DIR/previous/probes" ] && [ "$(revision previous)" -lt "$(revision current)" ]; then
+    set_aside "$DIR/previous/probes"; changed=yes
+  fi
+
+  # The installation is complete. A second run would find nothing to do, so the rest must not be interrupted.
+  trap '' HUP INT TERM PIPE
+  undo=
+  # shellcheck disable=SC2086 # split into words on purpose
+  rm -rf $leftovers || :
+  # A session keeps the code of the gate that started it.
+  if [ -n "$revoked" ]; then end_sessions
+  elif [ -n "$upgraded" ]; then wait_for_changes; end_sessions
+  fi
+}
+
+remove_from_places() { # suffix; a place that has become read-only does not keep the others from being removed
+  stuck=
+  for DIR in $PLACES; do
+    [ -d "$DIR$1" ] || continue
+    if rm -r "$DIR$1" 2>/dev/null; then changed=yes; else stuck="$stuck $DIR$1"; fi
+  done
+  [ -z "$stuck" ] || fail "cannot remove$stuck"
+}
+
+uninstall_gate() {
+  ours=
+  case $account in *":$marker:"*) ours=yes ;; esac
+  [ ! -e $sudoers ] || { rm $sudoers; changed=yes; }
+  for DIR in $PLACES; do
+    ! grep -qsF "$DIR/gate" "$keys" || { rm "$keys"; revoked=yes; }
+  done
+  # The connections of a user in root mode are not the gate's.
+  [ -n "$ours$revoked" ] || account=
+  end_sessions
+  [ -z "$ours" ] || { remove_user; rm -rf "$home"; changed=yes; }
+  remove_from_places ''
+}
+
 [ "$(id -u)" = 0 ] || fail 'run this as root'
 account=$(grep "^$LOGIN:" /etc/passwd) || ! id "$LOGIN" >/dev/null 2>&1 || fail "$LOGIN is not a local user"
 # The installer replaces the user's keys, so it must never take over a person's account or the bot's own.
@@ -21,46 +159,9 @@ esac
 [ -n "$account" ] || [ ! -e "$home" ] || fail "$home already exists: remove it, or choose another --user"
 
 case ${1:-install} in
-  install)
-    command -v visudo >/dev/null || fail 'install sudo first'
-    if [ -n "$account" ]; then :
-    elif command -v useradd >/dev/null; then useradd --system -M -d "$home" -s /bin/sh -c "$marker" -p '*' "$LOGIN"
-    else adduser -S -H -h "$home" -s /bin/sh -g "$marker" "$LOGIN"; echo "$LOGIN:*" | chpasswd -e >/dev/null
-    fi
-    rm -rf "$DIR/new"; mkdir -p "$DIR/new/probes" "$DIR/new/scripts" "${LIMITS%/*}" "$home"
-    (cd "$DIR/new"; unpack)
-    if [ "$(checksums "$DIR/new")" = "$(checksums "$DIR/current")" ]; then rm -r "$DIR/new"
-    else
-      # The previous release stays, so that a bot that has not been upgraded yet keeps working.
-      [ ! -d "$DIR/current" ] || { rm -rf "$DIR/previous"; mv "$DIR/current" "$DIR/previous"; }
-      mv "$DIR/new" "$DIR/current"; changed=yes
-    fi
-    # The key can name any installed probe, so those with a known vulnerability must not wait for `prune`.
-    if [ -d "$DIR/previous/probes" ] && [ "$(revision previous)" -lt "$(revision current)" ]; then
-      rm -r "$DIR/previous/probes"; changed=yes
-    fi
-    put "$DIR/gate" 755 "$(cat "$DIR/current/gate")"
-    [ -e "$LIMITS" ] || [ -L "$LIMITS" ] || put "$LIMITS" 644 "$FIRST_LIMITS"
-    put $sudoers 440 "$LOGIN ALL=(root) NOPASSWD: $DIR/gate \"\""
-    # The home directory belongs to root, so that the user cannot change what its key may do.
-    chown -hR 0:0 "$home"; chmod 755 "$home"; [ ! -L "$home/.ssh" ] || rm "$home/.ssh"
-    mkdir -p "$home/.ssh"; chmod 755 "$home/.ssh"; rm -f "$home/.ssh/authorized_keys2"
-    put "$home/.ssh/authorized_keys" 644 "$AUTHORIZED_KEYS"
-    if [ -n "$(find "$DIR" "$home/.ssh" $sudoers ! -type l \( ! -user 0 -o -perm /022 \))" ]; then
-      chown -hR 0:0 "$DIR" $sudoers; chmod -R go-w "$DIR" "$home/.ssh" $sudoers; changed=yes
-    fi
-    ! command -v restorecon >/dev/null || restorecon -R "$home" "$DIR"
-    if [ "$(cat /etc/sudoers.d/netdiag 2>/dev/null)" = "$LOGIN $ROOT_RULE" ]; then rm /etc/sudoers.d/netdiag; changed=yes; fi
-    ;;
-  prune) [ ! -d "$DIR/previous" ] || { rm -r "$DIR/previous"; changed=yes; } ;;
-  uninstall)
-    [ ! -d "$DIR" ] || changed=yes
-    ! grep -qsF "$DIR/gate" "$home/.ssh/authorized_keys" || rm "$home/.ssh/authorized_keys"
-    rm -rf $sudoers "$DIR"
-    case $account in *":$marker:"*)
-      if command -v userdel >/dev/null; then userdel -f "$LOGIN"; else deluser "$LOGIN"; fi; rm -rf "$home" ;;
-    esac
-    ;;
+  install) install_gate ;;
+  prune) remove_from_places /previous ;;
+  uninstall) uninstall_gate ;;
   *) fail 'usage: sh FILE [install | prune | uninstall]' ;;
 esac
 if [ -n "$changed" ]; then echo 'netdiag gate: changed'; else echo 'netdiag gate: up to date'; fi

@@ -1,4 +1,4 @@
-"""The installer, with its paths moved into a temporary directory. tests/machines runs it on a booted machine."""
+"""The installer, with its paths moved into a temporary directory. test_installed_host.py has the real paths."""
 
 import os
 import re
@@ -24,10 +24,14 @@ def root(tmp_path: Path) -> Path:
 
 
 def install(root: Path, verb: str = "install") -> str:
-    places = r"/home/|/etc/(?:passwd|sudoers\.d|netdiag)|/usr/libexec/netdiag"
+    places = r"/home/|/etc/(?:passwd|sudoers\.d|netdiag)|/usr/libexec/netdiag|/var/lib/netdiag"
     script = re.sub(places, rf"{root}\g<0>", write_installer(["ssh-ed25519 AAAA"]))
     done = subprocess.run(
-        ["sh", "-s", verb], input=f"visudo() {{ :; }}\n{script}", capture_output=True, text=True, check=False
+        ["unshare", "-p", "--fork", "--mount-proc", "sh", "-s", verb],
+        input=f"visudo() {{ :; }}\n{script}",
+        capture_output=True,
+        text=True,
+        check=False,
     )
     return (done.stdout + done.stderr).removeprefix("netdiag gate: ").strip()
 
