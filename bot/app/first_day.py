@@ -16,8 +16,9 @@ from bot.adapters.files.inventory.sources import Kind, find_files, recognise
 from bot.adapters.files.source import SUFFIXES, find_file
 from bot.adapters.files.write_files import FileChange
 from bot.adapters.files.yaml_text import YamlText
+from bot.adapters.ssh.gate_key import GATE_KEY, create_gate_key
 from bot.adapters.ssh.host_keys import HostKeyReader, ShownKey
-from bot.adapters.ssh.plan import LoginPlan, LoginPlanner
+from bot.adapters.ssh.plan import DEFAULT_KEYS, LoginPlan, LoginPlanner
 from bot.adapters.ssh.trust import SSH_PORT
 from bot.app.this_machine import terminal_actor
 from bot.core.change.policy import find_person
@@ -112,15 +113,37 @@ def plan_hosts(
     file = setup.hosts_file
     if not hosts or file is None:
         return setup.listed, []
+    key = choose_gate_key(setup.listed) if gate else ""
     if setup.listed.hosts:
-        before, extra = file.read_bytes(), {"user": user, "gate": True} if gate else {}
+        before, extra = file.read_bytes(), {"user": user, "gate": True, "key": key} if gate else {}
         text = YamlText.read(before, str(file), MAX_BYTES)
         text = text.extend(("hosts",), {name: {**given, **extra} for name, given in hosts.items()})
         change = FileChange(file, before, text.content)
     else:
-        change = FileChange(file, None, write_hosts(hosts, user, gate=gate).encode())
+        change = FileChange(file, None, write_hosts(hosts, user, gate=gate, key=key).encode())
     document = strict_yaml.load(change.after, str(file), max_bytes=MAX_BYTES, max_events=MAX_BYTES, opaque_tags=True)
     return build_inventory(netdiag.read(document, file.parent), setup.own), [change]
+
+
+def is_personal_key(file: str) -> bool:
+    """Whether ssh offers this key by default, so that it probably also opens an administrator's account."""
+    return Path(file).parent == Path("~/.ssh").expanduser() and Path(file).name in DEFAULT_KEYS
+
+
+def _is_gate_key(file: str | None) -> bool:
+    return file == str(Path(GATE_KEY).expanduser())
+
+
+def choose_gate_key(listed: Inventory) -> str:
+    """The key for new gate hosts: the dedicated key of the existing ones, or the one that `init` creates."""
+    keys = (host.key for host in listed.hosts.values() if host.gated and host.key)
+    return next((key for key in keys if not is_personal_key(key) and not _is_gate_key(key)), GATE_KEY)
+
+
+def provide_gate_key(inventory: Inventory, *, asked: bool) -> Path | None:
+    """Create the key if a host uses it, or will once its owner has edited the inventory. Raises ConfigError."""
+    used = any(_is_gate_key(host.key) for host in inventory.hosts.values())
+    return create_gate_key() if used or (asked and choose_gate_key(inventory) == GATE_KEY) else None
 
 
 NO_KEY = "PUBLIC-KEY"

@@ -2,6 +2,7 @@
 
 import json
 import re
+import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -280,8 +281,32 @@ def test_the_gate_is_the_default_answer_and_its_installer_the_next_step(
     assert "netdiag gate script" in done.stdout.partition("Next step")[2]
     assert "✖" not in done.output
     installer = fresh("gate", "script").stdout
-    assert f'restrict,command="sudo -n /usr/libexec/netdiag/gate" {public(two[0].key)}' in installer
-    assert installer == fresh("gate", "script", "--key", str(tmp_path / ".ssh/id_ed25519.pub")).stdout
+    key = tmp_path / ".ssh/id_netdiag"
+    assert (host.key, key.stat().st_mode & 0o777) == (str(key), 0o600)
+    derived = subprocess.check_output(["ssh-keygen", "-y", "-f", key], text=True).strip()
+    assert f'restrict,command="sudo -n /usr/libexec/netdiag/gate" {derived}' in installer
+    assert public(two[0].key) not in installer
+    assert installer == fresh("gate", "script", "--key", f"{key}.pub").stdout
+
+
+@pytest.mark.usefixtures("examined", "two")
+@pytest.mark.parametrize(
+    ("old", "name"),
+    [("{}", "id_netdiag"), ("{gate: true, key: ~/.ssh/id_ed25519}", "id_netdiag"), ("{gate: true, key: ~/bot}", "bot")],
+)
+def test_a_new_gate_host_gets_a_dedicated_key_and_the_others_keep_theirs(fresh: Netdiag, old: str, name: str) -> None:
+    Path("inventory").mkdir()
+    with closed_port() as port:
+        Path("inventory/hosts.yaml").write_text(f"defaults: {{port: {port}}}\nhosts:\n  127.0.0.2: {old}\n")
+        (before,) = load_inventory(Path("inventory")).hosts.values()
+        fresh("init", "127.0.0.1", "--gate", "--yes")
+        first = fresh("gate", "script")
+        fresh("init", "--gate", "--yes")
+    kept, new = load_inventory(Path("inventory")).hosts.values()
+    assert (kept.key, kept.gate, Path(str(new.key)).name) == (before.key, before.gate, name)
+    assert fresh("gate", "script").stdout == first.stdout
+    own = Path("~/.ssh/id_ed25519.pub").expanduser().read_text().split()[1]
+    assert (own in first.stdout) == ("looks like your own key" in first.stderr) == ("id_ed25519" in old)
 
 
 @pytest.mark.parametrize(

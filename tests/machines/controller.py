@@ -89,6 +89,10 @@ class Netdiag:
         names = [machine.name for machine in machines]
         options = ["--user=netdiag", f"--people={','.join(self.people)}", "--accept-new-host-keys", "--yes"]
         done = self.cli("init", *names, *options, *["--gate"] * gate)
+        if gate:
+            # The team's own keys are authorized, so that each of them can use this installation.
+            self.controller.sh(f"sed -i '/^  key: /d' {self.directory}/inventory/hosts.yaml")
+            done = self.cli("init", "--yes")
         assert done.status == 0, done.stdout + done.stderr
 
     def write_installer(self, *options: str) -> str:

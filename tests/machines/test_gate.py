@@ -118,6 +118,7 @@ def test_a_change_outside_the_limits_is_not_proposed(machine: Machine, netdiag: 
     change = request(netdiag, "sysctl.set", "net.ipv4.tcp_fin_timeout=30")
     assert change["state"] == "done"
     log = machine.sh("journalctl -t netdiag-gate -o cat")
+    assert "\nvisit: probes: " in log
     assert f"refused: {LIMITS} needs the line `{rule}`" in log
     assert f"apply {change['change']}: sysctl.set pid=0 net.ipv4.tcp_fin_timeout 30" in log
 

@@ -95,12 +95,14 @@ def check_channel(text: str) -> str:
     return text
 
 
-def write_hosts(hosts: Mapping[str, Mapping[str, Any]], user: str, *, gate: bool = False) -> str:
+def write_hosts(hosts: Mapping[str, Mapping[str, Any]], user: str, *, gate: bool = False, key: str = "") -> str:
     about = "" if user == "root" or gate else "an unprivileged user; netdiag uses `sudo -n`"
+    defaults = [_comment(f"  user: {write_value(user)}", about), *["  gate: true"] * gate]
+    defaults += [f"  key: {write_value(key)}"] if key else []
     lines = [
         "# The hosts that netdiag may access. Add more with `netdiag init HOST`. See `netdiag manual hosts.yaml`.",
         "",
-        *(["defaults:", _comment(f"  user: {write_value(user)}", about), *["  gate: true"] * gate, ""] if user else []),
+        *(["defaults:", *defaults, ""] if user else []),
         "hosts:",
         *(f"  {write_value(name)}: {write_value(dict(given))}" for name, given in hosts.items()),
     ]

@@ -24,7 +24,7 @@ from bot.core.hosts.ssh_arguments import (
 INVENTORY = "inventory"
 DEFAULT = "default"
 
-_KEYS = ("id_rsa", "id_ecdsa", "id_ecdsa_sk", "id_ed25519", "id_ed25519_sk")
+DEFAULT_KEYS = ("id_rsa", "id_ecdsa", "id_ecdsa_sk", "id_ed25519", "id_ed25519_sk")
 """ssh's default key files, in its order. netdiag does not support the other two types, XMSS and DSA."""
 
 _SYSTEM = "/etc/ssh"
@@ -235,7 +235,7 @@ class LoginPlanner:
         of_inventory = [value for value in found if value.place == INVENTORY]
         if not found:
             there = self.machine.find_files(f"{self.machine.home}/.ssh/id_*")
-            usual = (f"{self.machine.home}/.ssh/{name}" for name in _KEYS)
+            usual = (f"{self.machine.home}/.ssh/{name}" for name in DEFAULT_KEYS)
             return tuple(file for file in usual if file in there), False
         sources["key"] = found[0].place
         names = [value.text for value in of_inventory or found if value.text.lower() != "none"]

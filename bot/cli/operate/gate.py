@@ -8,6 +8,7 @@ import typer
 from bot.cli import cli, terminal
 from bot.cli.options import InventoryOption, command_settings
 from bot.core.errors import RequestError
+from bot.settings import Settings
 
 gate = typer.Typer(no_args_is_help=True, help="Limit what netdiag's SSH key can do on a host.")
 cli.add_typer(gate, name="gate", rich_help_panel="Operate")
@@ -35,16 +36,25 @@ def script(
       netdiag gate script --key bot.pub --from 10.0.0.5 > netdiag-gate.sh
     """
     from bot.adapters.ssh.installer import write_installer  # noqa: PLC0415 - the help needs none of it
-    from bot.app.first_day import find_public_key, plan_logins  # noqa: PLC0415
-    from bot.app.hosts import load_hosts  # noqa: PLC0415
 
     try:
         keys = [line for file in key or () for line in file.read_text("ascii", "replace").splitlines() if line.strip()]
     except OSError as error:
         raise RequestError(f"{error.filename}: {error.strerror}") from None
     if not key:
-        settings = command_settings(inventory=inventory)
-        keys = sorted(set(map(find_public_key, plan_logins(settings, load_hosts(settings)))) - {""})
+        keys = _find_keys(command_settings(inventory=inventory))
     if not keys:
-        raise RequestError("no public key was found: pass --key FILE, or create one with `ssh-keygen -t ed25519`")
+        raise RequestError("no public key was found: pass --key FILE, or create one with `netdiag init --gate`")
     terminal.print_file(write_installer(keys, user, source))
+
+
+def _find_keys(settings: Settings) -> list[str]:
+    """The public keys of the gate hosts, or of all hosts if none has been moved to the gate yet."""
+    from bot.app.first_day import find_public_key, is_personal_key, plan_logins  # noqa: PLC0415
+    from bot.app.hosts import load_hosts  # noqa: PLC0415
+
+    plans = plan_logins(settings, load_hosts(settings))
+    plans = [plan for plan in plans if plan.host.gate] or plans
+    for file in sorted({plan.keys[0] for plan in plans if plan.keys and is_personal_key(plan.keys[0])}):
+        terminal.print_note(f"{file} looks like your own key: create a dedicated one with `netdiag init --gate`")
+    return sorted(set(map(find_public_key, plans)) - {""})

@@ -80,6 +80,7 @@ def init(
     It writes hosts.yaml, known_hosts, policy.yaml and sweeps.yaml to ./inventory, or to the directories given by
     --inventory and --config. An Ansible inventory is used in place, and existing files are kept. Run it again to
     continue, or to add hosts. It runs `netdiag doctor` on the hosts that are ready, and prints the next step.
+    For gate mode, it creates the SSH key ~/.ssh/id_netdiag.
 
     Exit status: 0 ready, 1 doctor found a fault, 2 usage or configuration error, 3 a host is not accessible yet.
 
@@ -112,6 +113,8 @@ def init(
     elif channel:
         terminal.print_note(f"{SWEEPS} already exists and was not changed: set `channel: {channel}` there")
     changes += first_day.plan_settings(setup, config)
+    if created := first_day.provide_gate_key(listed, asked=gate):
+        terminal.print_line(f"created {created}, an SSH key for the gate only")
     keys, missing = confirm_host_keys(dialogue, setup, listed, fingerprints, accept_all=accept_new_host_keys)
     changes += first_day.plan_known_hosts(setup, list(keys.values()))
     if any(map(explain_obstacle, changes)):
@@ -167,10 +170,12 @@ def _ask_user(
     dialogue: Dialogue, setup: "Setup", new: Mapping[str, Mapping[str, object]], given: str | None, *, gate: bool
 ) -> tuple[str, bool]:
     """The login user of new hosts, and whether they use the gate. Scripts get the gate only with --gate."""
-    from bot.app.first_day import plan_hosts, plan_logins  # noqa: PLC0415
+    from bot.app.first_day import choose_gate_key, plan_hosts, plan_logins  # noqa: PLC0415
 
     if gate and not new:
-        terminal.print_note(f"{setup.inventory} was not changed: set `{'netdiag_' * setup.foreign}gate: true` there")
+        prefix = "netdiag_" * setup.foreign
+        wanted = f"`{prefix}gate: true` and `{prefix}key: {choose_gate_key(setup.listed)}`"
+        terminal.print_note(f"{setup.inventory} was not changed: set {wanted} there")
     if gate:
         return given or GATE_USER, True
     if setup.listed.hosts or not new:

@@ -1,0 +1,27 @@
+"""Creates the SSH key that netdiag uses for gate hosts, so that the bot never needs an administrator's key."""
+
+import os
+from pathlib import Path
+
+import asyncssh
+
+from bot.core.errors import ConfigError
+
+GATE_KEY = "~/.ssh/id_netdiag"
+"""Outside the inventory, which is often in Git. ssh does not offer a key of this name by default."""
+
+
+def create_gate_key() -> Path | None:
+    """Create the key pair and return the private key's path, or None if it exists. Raises ConfigError."""
+    private = Path(GATE_KEY).expanduser()
+    if private.exists():
+        return None
+    key = asyncssh.generate_private_key("ssh-ed25519", comment="netdiag")
+    try:
+        private.parent.mkdir(mode=0o700, exist_ok=True)
+        private.with_suffix(".pub").write_bytes(key.export_public_key())
+        with open(private, "xb", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
+            file.write(key.export_private_key())
+    except OSError as error:
+        raise ConfigError(f"{private}: the key for the gate cannot be created ({error.strerror})") from None
+    return private
