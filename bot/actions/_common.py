@@ -19,12 +19,19 @@ POD_SUFFIX = re.compile(r"(-[bcdfghjklmnpqrstvwxz2456789]{8,10})?-[bcdfghjklmnpq
 """The suffix that Kubernetes adds to a Deployment's name for each pod. It has no vowels, so it never spells a word."""
 
 READ_MAIN_PROCESS = (
-    "for file in /run/$1.pid /run/$1d.pid /run/$1/*.pid /run/*/$1.pid /run/*/$1d.pid; do"
-    ' pid=; [ ! -f "$file" ] || read -r pid rest <"$file"; [ -n "$pid" ] && [ -r "/proc/$pid/stat" ] || continue;'
+    "for file in /run/$1.pid /run/$1d.pid /run/$1/*.pid /run/*/$1.pid /run/*/$1d.pid; do dir=${file%/*};"
+    ' if [ -k "$dir" ]; then [ -O "$file" ] && [ ! -L "$file" ] || continue;'
+    ' elif [ ! -O "$dir" ]; then [ ! -L "$file" ] || continue;'
+    ' case ${file##*/} in "${dir##*/}"*) ;; *) [ "${dir##*/}" = "$1" ] || continue ;; esac; fi;'
+    ' pid=; [ ! -f "$file" ] || read -r pid rest <"$file";'
+    ' case $pid in "" | *[!0-9]*) continue ;; esac; [ -r "/proc/$pid/stat" ] || continue;'
     " set -- $(awk '" + START_TIME + '\' "/proc/$pid/stat"); [ "$#" = 0 ] || { echo "$pid:$1"; exit; };'
     " done; exit 1"
 )
-"""sh: prints "PID:START" of the main process of service $1, found by its pid file. Fails if it does not run."""
+"""sh: prints "PID:START" of the main process of service $1, found by its pid file. Fails if it does not run.
+
+Anybody can write to a sticky directory such as /run/lock, and a service's own directory speaks only for that service.
+"""
 
 
 class ProcessParams(Params):

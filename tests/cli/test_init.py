@@ -289,7 +289,7 @@ def test_the_gate_is_the_default_answer_and_its_installer_the_next_step(
     assert installer == fresh("gate", "script", "--key", f"{key}.pub").stdout
 
 
-@pytest.mark.usefixtures("examined", "two")
+@pytest.mark.usefixtures("fresh", "examined", "two")
 @pytest.mark.parametrize(
     ("old", "name"),
     [("{}", "id_netdiag"), ("{gate: true, key: ~/.ssh/id_ed25519}", "id_netdiag"), ("{gate: true, key: ~/bot}", "bot")],

@@ -1,0 +1,58 @@
+"""A local user cannot make a stopped service or container look as if it had come back."""
+
+import os
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from bot.actions._common import READ_MAIN_PROCESS
+from bot.actions.container_restart import READ_STATE
+from tests.fakes.host import SHELLS
+
+PID = str(os.getpid())
+
+
+def run(shell: str, script: str, *arguments: str) -> str:
+    argv = [*SHELLS[shell], "-c", script, "sh", *arguments]
+    return subprocess.run(argv, capture_output=True, text=True, check=False).stdout.strip()
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="needs root to create files of another user")
+@pytest.mark.parametrize("shell", SHELLS)
+@pytest.mark.parametrize(
+    ("name", "content", "found"),
+    [
+        ("web/master.pid", PID, True),
+        ("webd/webd.pid", PID, True),
+        ("lock/web.pid", PID, False),
+        ("other/web.pid", PID, False),
+        ("web/master.pid", f"../proc/{PID}", False),
+        ("web/link.pid", PID, False),
+    ],
+)
+def test_only_the_services_own_pid_file_counts(
+    tmp_path: Path, shell: str, name: str, content: str, found: bool
+) -> None:
+    file = tmp_path / name
+    file.parent.mkdir()
+    if file.stem == "link":
+        file.symlink_to(tmp_path / "secret")
+    file.write_text(f"{content}\n")
+    os.lchown(file, 1, 1)
+    if file.parent.name == "lock":
+        file.parent.chmod(0o1777)
+    else:
+        os.chown(file.parent, 1, 1)
+    assert bool(run(shell, READ_MAIN_PROCESS.replace("/run/", f"{tmp_path}/"), "web")) == found
+
+
+@pytest.mark.parametrize("shell", SHELLS)
+@pytest.mark.parametrize(("parent", "state"), [("kubepods.slice", "restarted"), ("user.slice/user-7.slice", "down")])
+def test_a_users_cgroup_is_not_a_container(tmp_path: Path, shell: str, parent: str, state: str) -> None:
+    earlier, stopped = "a" * 64, "b" * 64
+    (tmp_path / f"web-{earlier}.log").touch()
+    (tmp_path / "7").mkdir()
+    (tmp_path / "7/cgroup").write_text(f"0::/{parent}/cri-containerd-{earlier}.scope\n")
+    script = READ_STATE.replace("/var/log/containers/", f"{tmp_path}/").replace("/proc/", f"{tmp_path}/")
+    assert run(shell, script, "web", stopped) == state
