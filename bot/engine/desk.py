@@ -23,10 +23,12 @@ from bot.core.playbook.playbook import Playbook
 from bot.core.report.counts import MATCH, CountedThing, CountsReport, HostCounts
 from bot.core.report.pods import PodsReport
 from bot.core.report.pods_text import summarise_pods
+from bot.core.report.quoted_lines import add_quoted_lines
 from bot.core.report.report import HostReport, Report
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
+from bot.core.visit.quotes import QuotedLine
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.change import kill_switch as halt
 from bot.engine.change.ask import list_targets
@@ -88,10 +90,12 @@ class DeskService:
 
         history = self.annals.history if self.annals else None
         paths = ExpectedPaths.of(files._paths, self.journal, history, task)
+        quotes: dict[str, Sequence[QuotedLine]] = {}
 
         async def each(host: Host, seen: VisitResult, report: HostReport) -> HostReport:
             if not isinstance(seen, Snapshot):
                 return report
+            quotes[host.name] = seen.quotes
             report = await paths.find_causes(host, report)
             if history is not None:
                 report = await ConfigHistory(self.observer, history, self.journal).add_evidence(host, report)
@@ -111,7 +115,8 @@ class DeskService:
             with suppress(JournalDown):
                 left = await read_still_open(self.annals.history, self.journal, hosts, checked_scope(task))
                 report = report.model_copy(update={"still_open": left})
-        return report
+        # Quoted lines are added last, so that nothing that is stored or posted has them.
+        return add_quoted_lines(report, quotes) if ask.quote_logs else report
 
     async def _find_nodes(self, target: str) -> str:
         return await self.observer.kubernetes.resolve_target(target) if self.observer.kubernetes else target

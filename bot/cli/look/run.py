@@ -62,7 +62,7 @@ def run(
     from bot.app.early_visits import load_application, prepare_diagnosis, start_visits  # noqa: PLC0415
 
     chosen = read_settings(inventory=inventory, playbooks=playbooks_dir, state=state, window=window)
-    ask = RunRequest(terminal_actor(), target, tuple(playbooks or ()), parse_params(param or []))
+    ask = RunRequest(terminal_actor(), target, tuple(playbooks or ()), parse_params(param or []), quote_logs=True)
 
     unsaved: list[str] = []
 

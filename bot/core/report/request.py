@@ -23,6 +23,8 @@ class RunRequest:
     run: str = ""
     begun: datetime | None = None
     """When its visits were started, if that happened before the request reached the engine."""
+    quote_logs: bool = False
+    """Whether the returned report has the log lines that hosts allow to be quoted. They are never stored."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -23,6 +23,7 @@ from bot.core.visit.probe import (
     Unknown,
 )
 from bot.core.visit.program import sample_numbers, section_seconds
+from bot.core.visit.quotes import remove_quotes
 from bot.core.visit.snapshot import ProbeOutcome
 
 _Title = tuple[bytes, ...]
@@ -109,7 +110,8 @@ def _make_reading(probe: Probe[Any], section: _Section, span: _Span | None) -> R
     if span:
         first, last, start, over = span
         asked = start + (began - first), over - (last - ended)  # the earliest start and the latest end
-    reading = Reading(text.decode(errors="replace"), "", 0, len(text) < probe.max_bytes, False, began, asked)
+    complete = len(text) < probe.max_bytes
+    reading = Reading(remove_quotes(text).decode(errors="replace"), "", 0, complete, False, began, asked)
     if said in _FINE:
         return reading
     head, _, errors = said.partition(b"\n")

@@ -7,6 +7,7 @@ from typing import Any
 
 from bot.core.hosts.host import HostFailure
 from bot.core.visit.probe import Facts, Unknown
+from bot.core.visit.quotes import QuotedLine
 
 ProbeOutcome = tuple[Facts, ...] | Unknown
 """One facts object (ONCE, COUNTER, LAST), three (MOMENTARY, oldest first), or the reason why there is none."""
@@ -32,6 +33,8 @@ class Snapshot:
     labels: Mapping[str, str] = field(default_factory=dict)
     groups: tuple[str, ...] = ()
     login_seconds: float = 0.0
+    quotes: tuple[QuotedLine, ...] = field(default=(), repr=False)
+    """The log lines that the host's owner allows to be quoted. They may contain secrets."""
 
     def facts(self, probe: str) -> Facts | Unknown:
         outcome = self.outcomes.get(probe)

@@ -14,6 +14,7 @@ from bot.core.report.report import HostReport, ProbeCoverage, Status
 from bot.core.visit import program as visit
 from bot.core.visit.output import parse_output
 from bot.core.visit.probe import Probe, Unknown
+from bot.core.visit.quotes import find_quotes
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.diagnosis.raw_visit import RawVisit, run_visit
 from bot.engine.kubernetes import Kubernetes
@@ -95,7 +96,14 @@ class Observer:
         seconds = (over - begun).total_seconds()
         not_root = "" if output.root else explain_missing_root(host, output.root_reason, advise_root(host, output))
         seen = Snapshot(
-            host.name, begun, seconds, output.host_key, outcomes, not_root=not_root, login_seconds=output.login_seconds
+            host.name,
+            begun,
+            seconds,
+            output.host_key,
+            outcomes,
+            not_root=not_root,
+            login_seconds=output.login_seconds,
+            quotes=find_quotes(output.stdout),
         )
         if self.kubernetes and "endpoints" in outcomes:
             seen = await self.kubernetes.add_endpoints(host, seen)

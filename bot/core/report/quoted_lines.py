@@ -1,0 +1,35 @@
+"""Adds quoted log lines to the findings of a report that is about to be printed in a terminal.
+
+Nothing else gets them. A Slack channel can gain a guest at any time, and assistants can read what is stored.
+"""
+
+from collections.abc import Mapping, Sequence
+
+from bot.core.report.report import EvidenceUnit, Finding, Report
+from bot.core.visit.quotes import QuotedLine
+
+MAX_LINES = 3
+"""Quoted lines for one finding."""
+
+
+def add_quoted_lines(report: Report, quotes: Mapping[str, Sequence[QuotedLine]]) -> Report:
+    """Return a copy in which each finding that shows a log's message also has the line. `quotes` are by host."""
+    hosts = tuple(
+        host.model_copy(update={"findings": tuple(_add_lines(finding, quotes[host.host]) for finding in host.findings)})
+        if quotes.get(host.host)
+        else host
+        for host in report.hosts
+    )
+    return report.model_copy(update={"hosts": hosts})
+
+
+def _add_lines(finding: Finding, quotes: Sequence[QuotedLine]) -> Finding:
+    shown = f"{finding.summary} {list(finding.evidence.values())}"
+    lines = [
+        quote.line for quote in quotes if quote.message in shown and finding.scope.get("log", quote.log) == quote.log
+    ]
+    if not lines:
+        return finding
+    evidence = {**finding.evidence, "quoted_lines": lines[-MAX_LINES:]}
+    units = {**finding.units, "quoted_lines": EvidenceUnit(label="Log line")}
+    return finding.model_copy(update={"evidence": evidence, "units": units})
