@@ -49,6 +49,7 @@ nav:
       - diagnose.md
       - path.md
       - failing-traffic.md
+      - logs.md
       - kubernetes.md
       - changes.md
       - sweeps.md

@@ -203,7 +203,7 @@ findings:
       them{s.logged == "" ? "" : "; it last logged: " + s.logged}
     because: >-
       The handshakes complete, which rules out routes, firewalls and the accept queue. The server itself then closes the
-      connection. {s.logged == "" ? "The cause is not known, because no log of the process gives a reason." : "The log
+      connection. {s.logged == "" ? "The cause is not known, because no log that was read gives a reason." : "The log
       messages are its most recent ones about a limit, a backend or a health check, and may be older than the fault."}
     harm: "{name} is turning away clients on :{s.port}"
     relief: "{name} is serving its clients again"
@@ -227,7 +227,9 @@ findings:
 
   - id: errors-logged
     title: A service keeps logging a network error
-    each: failing_flows.logged_errors
+    each: >-
+      failing_flows.logs_not_read == "" ? failing_flows.logged_errors : failing_flows.logs_denied
+      ? not_applicable(failing_flows.logs_not_read) : unknown(failing_flows.logs_not_read)
     as: l
     # A failing flow says more than the error that it causes, and the flow's finding knows what is expected to fail.
     where: >-
@@ -297,7 +299,9 @@ findings:
 
   - id: limit-logged
     title: A service is logging that it has reached a limit
-    each: failing_flows.logged_limits
+    each: >-
+      failing_flows.logs_not_read == "" ? failing_flows.logged_limits : failing_flows.logs_denied
+      ? not_applicable(failing_flows.logs_not_read) : unknown(failing_flows.logs_not_read)
     as: l
     when: l.count > 0
     severity: warning

@@ -1,7 +1,7 @@
 """Reads known network problems from the kernel log, and how long ago they were logged.
 
-The host filters the log and returns each distinct line once, with its count. The kernel rate-limits messages, so counts
-are lower bounds, and some drivers log nothing at all.
+The host filters the log and returns the known part of each distinct line once, with its count. The kernel rate-limits
+messages, so counts are lower bounds, and some drivers log nothing at all.
 """
 
 import re
@@ -11,6 +11,7 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
+from bot.probes._logs import LOG_FUNCTIONS, LOG_VALUES, require_logs
 from bot.probes._text import require_tools
 
 MOST = 400
@@ -41,7 +42,7 @@ class KernelEvent(Facts):
     last_seconds_ago: Seconds[float | None]
     """Age of the newest line in seconds; null when the log has no timestamps."""
     text: str
-    """The newest line."""
+    """The known part of the newest line."""
 
 
 class KernelLogFacts(Facts):
@@ -100,8 +101,15 @@ _ROUGH = (
     "blocked for more than|nfs: server|ut of memory: Kill"
 )
 
-SCRIPT = require_tools("awk") + read_script(
-    __name__, "kernel_log.read_log.sh", MESSAGE_PATTERN=_ROUGH, MAX_MESSAGES=MOST
+COUNT_MESSAGES = (
+    LOG_VALUES
+    + read_script(__name__, "kernel_log.reduce.awk")
+    + read_script(__name__, "kernel_log.count.awk", MESSAGE_PATTERN=_ROUGH, MAX_MESSAGES=MOST, MAX_QUOTES=100)
+)
+SCRIPT = (
+    require_tools("awk")
+    + LOG_FUNCTIONS
+    + read_script(__name__, "kernel_log.read_log.sh", COUNT_MESSAGES=COUNT_MESSAGES)
 )
 
 _TIME = re.compile(r"\[\s*(\d{1,12}\.\d{1,9})\]")
@@ -117,6 +125,7 @@ _DRIVER = re.compile(r"^(?P<driver>[a-z][\w-]{1,20}) [\da-f]{4}:[\da-f]{2}:[\da-
 def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> KernelLogFacts:
     """Parse the source and its first line, then rows of count, first time, last time and text. Raises ParseError."""
     reading = readings[-1]
+    require_logs(reading.text)
     head, _, body = reading.text.partition("\n")
     source, _, oldest = head.partition(" ")
     if source == "container":

@@ -82,7 +82,7 @@
 - {program: '(53|domain)', vars: {word: query}, input: "<N> <N> a:1 b:53", output: "query a:1 b:53"}
 - {program: '(group|acceptor|transfer|held)', input: transfer <N> 7, output: /proc/7/stat}
 - {program: '$2 == "waiting" { print pid', input: "acceptor 80 7\ngroup waiting 1 - 80 a <N>", output: "7"}
-- {program: '/^l.w.* ->', vars: {at: /proc/7/fd/}, input: "l-wx------ 1 a a <N> Jan 1 00:00 3 -> /srv/a.log", output: /proc/7/fd/3}
+- {program: 'target !~ unwanted', vars: {wanted: log$, unwanted: access}, input: "l-wx------ 1 0 0 64 Jan 1 00:00 <N> -> /a.log", output: <N>}
 - {program: '$2 == "half-open"', input: group half-open 1 a 80 b <N>, output: a b}
 - {program: 'print hop }', input: a via b table <N>, output: b}
 - {program: '$1 != own', vars: {own: <N>}, input: "<N> 1 1\n7 8 1", output: /proc/8/net/fib_trie /proc/8/net/if_inet6}
@@ -117,8 +117,10 @@
 - {program: '$NF ~ /^net:/', input: &link "l 1 0 0 0 Jan 1 00:00 /proc/7/ns/net -> net:[<N>]", output: 7 <N>}
 - {program: '!($2 in seen)', input: "7 <N>\n8 <N+1>\n9 <N>", output: "<N> 7\n<N+1> 8"}
 - {program: 'print "holds", pid, substr', input: "/proc/7/fd:\n3 -> socket:[<N>]", output: holds 7 <N>}
-- {program: gratuitous ARP, input: "timer expired <N> seconds ago", output: "from timer expired <N> seconds ago\ntimer expired <N> seconds ago"}
-- {program: ADDRCONF, vars: {source: dmesg}, input: "[<N>.5] TCP: out of memory", output: "dmesg [<N>.5] TCP: out of memory\n1 <N>.5 <N>.5 TCP: out of memory"}
+- program: gratuitous ARP
+  input: "Jan 1 00:00:00 gw k[7]: A thread timer expired <N> seconds ago"
+  output: "from Jan 1 00:00:00 -\nJan 1 00:00:00 - keepalived[7]: A thread timer expired <N> seconds ago"
+- {program: ADDRCONF, vars: {source: dmesg}, input: "[<N>.5] TCP: out of memory", output: "dmesg [<N>.5]\n1 <N>.5 <N>.5 TCP: out of memory"}
 - {program: '"connections"', input: "7 3 socket:[<N>]\n0 0 a b ino:<N>\n0 0 a b ino:<N+1>\nread", output: connections 1}
 - program: function add_frontend
   vars: {most: 9}
@@ -187,9 +189,9 @@
 - program: function classify(
   vars: {now: "00:03"}
   input: |
-    ==> /var/log/a log
-    2026/12/26 02:50:00 [alert] 7#7: 512 worker_connections are not enough
-    2026/12/26 02:59:59 [alert] 7#7: *<N> 768 worker_connections are not enough, client: 10.0.0.9
-    2026/12/26 03:00:01 [error] 7#7: open() failed, client: 10.0.0.9, request: "GET /too many connections"
-    Dec 26 03:00:02 web-1 redis[9]: maximum number of clients is 10000
-  output: "logged /var/log/a_log 1 [alert] 7#7: *<N> 768 worker_connections are not enough"
+    log /var/log/a log
+    |2026/12/26 02:50:00 [alert] 7#7: 512 worker_connections are not enough
+    |2026/12/26 02:59:59 [alert] 7#7: *<N> 768 worker_connections are not enough, client: 10.0.0.9
+    |2026/12/26 03:00:01 [error] 7#7: open() failed, client: 10.0.0.9, request: "GET /too many connections"
+    |Dec 26 03:00:02 web-1 redis[9]: maximum number of clients is 10000
+  output: "logged /var/log/a?log 1 worker_connections are not enough"

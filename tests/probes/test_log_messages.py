@@ -1,14 +1,23 @@
-"""Which repeated log messages count as a service's network error."""
+"""Which repeated log messages count as a service's network error, and how little of any log leaves the host."""
 
+import random
+import shutil
+import string
 import subprocess
+from collections.abc import Iterable, Iterator
+from pathlib import Path
 
 import pytest
+import yaml
 
-from bot.core.visit.scripts import read_script
-from bot.probes import failing_flows
+from bot.core.visit.quotes import find_quotes
+from bot.probes import kernel_log
+from bot.probes.failing_flows.script import FIND_LIMITS
+from bot.probes.keepalived_log import REDUCE
+from bot.probes.keepalived_log.events import parse_events
+from tests.probes import test_keepalived_log
 
-PROGRAM = read_script(failing_flows.__name__, "find_limits.awk")
-
+AWKS = ("mawk", "gawk", "busybox awk")
 ERRORS = (
     "[error] 7#7: *9 no live upstreams while connecting to upstream, client: 10.0.0.9",
     "[error] 7#7: *9 checkout.shop.example could not be resolved (3: Host not found), client: 10.0.0.9",
@@ -32,27 +41,157 @@ ROUTINE = (
 )
 
 
-def read_log(message: str, seconds: range = range(6, 11)) -> str:
-    log = "==> /var/log/app.log <==\n" + "".join(f"2026/01/02 03:00:{at:02} {message}\n" for at in seconds)
-    words = ["awk", "-v", "now=00:10", PROGRAM]
-    return subprocess.run(words, input=log, capture_output=True, text=True, check=True).stdout
+DESCRIPTIONS = {
+    "[error] 7#7: *9 connect() failed (111: Connection refused) while connecting to upstream, client: 10.0.0.9, "
+    'request: "GET /10.1.1.1:1 HTTP/1.1", upstream: "http://10.0.0.2:8080/a"': (
+        "connect() failed: Connection refused: while connecting to upstream (10.0.0.2:8080)"
+    ),
+    "[alert] 7#7: 768 worker_connections are not enough": "worker_connections are not enough",
+    "web dnsmasq[22]: Maximum number of concurrent DNS queries reached (max: 150)": (
+        "dnsmasq: Maximum number of concurrent DNS queries reached"
+    ),
+    "web haproxy[25]: proxy db has no server available!": "haproxy: has no server available",
+    "shop[7]: dial tcp [2001:db8::5]:443: i/o timeout": "dial tcp ... i/o timeout ([2001:db8::5]:443)",
+    "send udp 10.0.0.1:4711->10.0.0.53:53: i/o timeout": "send ... i/o timeout (10.0.0.53:53)",
+    'connect to "10.0.0.2", port 5432: Connection refused': "connect ... Connection refused (10.0.0.2:5432)",
+    "connect to shop:4711@999.1.1.1:80 refused": "connect ... refused",
+    "connect to 10.0.0.2:123456 refused": "connect ... refused (10.0.0.2)",
+}
+_KERNEL_CASE = yaml.safe_load((Path(__file__).parent / "cases/kernel_log/every-kind.yaml").read_text())
+KERNEL_LINES = [row.split(" ", 3)[3] for row in _KERNEL_CASE["text"].splitlines()[1:]]
+KEEPALIVED_LINES = [line[6:] for text, _ in test_keepalived_log.STORIES.values() for line in text.splitlines()]
+PAUSES = (
+    "chronyd[6]: Forward time jump detected!",
+    "kernel: watchdog: BUG: soft lockup - CPU#1 stuck for 23s! [app:7]",
+)
+
+
+@pytest.fixture(params=AWKS)
+def awk(request: pytest.FixtureRequest) -> str:
+    if not shutil.which(request.param.split()[0]):
+        pytest.skip(f"needs {request.param}")
+    return request.param
+
+
+def run_awk(awk: str, program: str, lines: Iterable[str], **variables: object) -> str:
+    options = [word for name, value in variables.items() for word in ("-v", f"{name}={value}")]
+    text = "".join(f"{line}\n" for line in lines)
+    words = [*awk.split(), *options, program]
+    return subprocess.run(words, input=text, capture_output=True, text=True, check=True).stdout
+
+
+def read_log(awk: str, message: str, seconds: range = range(6, 11), **variables: object) -> str:
+    lines = ["log /var/log/app.log", *(f"|2026/01/02 03:00:{at:02} {message}" for at in seconds)]
+    return run_awk(awk, FIND_LIMITS, lines, now="00:10", **variables)
+
+
+def read_kernel_log(awk: str, lines: Iterable[str], **variables: object) -> str:
+    return run_awk(awk, kernel_log.COUNT_MESSAGES, (f"[ 1.5] {line}" for line in lines), source="dmesg", **variables)
+
+
+def add_secrets(lines: Iterable[str], seed: int, *, inside: bool) -> Iterator[tuple[str, str]]:
+    """Yield each line with a random secret at its end or, with `inside`, between any two words; and the secret."""
+    chance = random.Random(seed)
+    forms = ("{}", "key={}", "Bearer {}", "https://u:{}@db/", "https://db/{}/x", "u:{}@tcp(db)", '"{}"', "[{}]:80")
+    for line in lines:
+        alphabet = chance.choice((string.ascii_letters + string.digits, "0123456789abcdef", string.digits))
+        secret, words = "".join(chance.choices(alphabet, k=chance.randint(10, 40))), line.split(" ")
+        words.insert(chance.randint(0, len(words)) if inside else len(words), chance.choice(forms).format(secret))
+        yield " ".join(words), secret
+
+
+def list_leaks(output: str, secrets: Iterable[str]) -> list[str]:
+    return [secret for secret in secrets if secret[:8].lower() in output.lower()]
 
 
 @pytest.mark.parametrize("message", ERRORS)
-def test_a_repeated_network_error_is_reported(message: str) -> None:
-    assert read_log(message).startswith("erring /var/log/app.log 5 ")
+def test_a_repeated_network_error_is_reported(awk: str, message: str) -> None:
+    found = read_log(awk, message)
+    assert found.startswith("erring /var/log/app.log 5 ")
+    assert "unrecognized message" not in found
 
 
 @pytest.mark.parametrize("message", ROUTINE)
-def test_what_clients_and_health_checks_cause_is_not_reported(message: str) -> None:
-    assert read_log(message) == ""
+def test_what_clients_and_health_checks_cause_is_not_reported(awk: str, message: str) -> None:
+    assert read_log(awk, message) == ""
 
 
 @pytest.mark.parametrize("seconds", [range(8, 11), range(4, 8)], ids=["rare", "over"])
-def test_an_error_that_is_rare_or_over_is_not_reported(seconds: range) -> None:
-    assert read_log(ERRORS[0], seconds) == ""
+def test_an_error_that_is_rare_or_over_is_not_reported(awk: str, seconds: range) -> None:
+    assert read_log(awk, ERRORS[0], seconds) == ""
 
 
-def test_credentials_in_a_url_stay_on_the_host() -> None:
-    found = read_log("app[7]: connect to https://shop:s3cret@db/x?key=s3cret refused")
-    assert found.endswith("connect to https://db/x refused\n")
+def test_a_message_is_reported_as_known_phrases_and_an_address(awk: str) -> None:
+    assert {line: read_log(awk, line).split(" ", 3)[3].strip() for line in DESCRIPTIONS} == DESCRIPTIONS
+
+
+@pytest.mark.parametrize("variables", [{}, {"pid": 1}], ids=["recent", "own"])
+def test_no_secret_of_an_application_log_is_printed(awk: str, variables: dict[str, int]) -> None:
+    lines = dict(add_secrets([*ERRORS, *DESCRIPTIONS] * 4, seed=1, inside=True))
+    outputs = [read_log(awk, line, **variables) for line in lines]
+    assert sum(map(bool, outputs)) > len(lines) / 2
+    assert list_leaks("".join(outputs), lines.values()) == []
+
+
+def test_no_secret_of_the_kernel_log_is_printed(awk: str) -> None:
+    lines = dict(add_secrets(KERNEL_LINES * 10, seed=2, inside=False))
+    lines |= {f"{secret} and then {line}": secret for line, secret in lines.items() if "TCP" in line}
+    output = read_kernel_log(awk, lines)
+    assert len(output.splitlines()) > 100
+    assert list_leaks(output, lines.values()) == []
+
+
+@pytest.mark.parametrize("kind", ["own", "shared", "others"])
+def test_no_secret_of_keepalived_s_log_is_printed(awk: str, kind: str) -> None:
+    messages = [*PAUSES * 20, *(f"Keepalived_vrrp[25]: {line}" for line in KEEPALIVED_LINES)]
+    lines = dict(add_secrets(messages * 3, seed=3, inside=False))
+    lines |= dict(add_secrets([line for line in messages if "(VI_1)" in line] * 3, seed=4, inside=True))
+    stamped = (f"Nov 21 15:01:50 {secret} {line}" for line, secret in lines.items())
+    output = run_awk(awk, REDUCE, stamped, kind=kind)
+    assert len(output.splitlines()) > 100
+    assert list_leaks(output, lines.values()) == []
+
+
+def test_a_line_is_quoted_only_in_a_record_of_its_own(awk: str) -> None:
+    line = "connect to 10.0.0.2:80 refused, key=s3cret"
+    output = read_log(awk, line, quoting=1) + read_kernel_log(awk, ["TCP: out of memory s3cret"], quoting=1)
+    assert [(quote.log, quote.message, quote.line) for quote in find_quotes(output.encode())] == [
+        ("/var/log/app.log", "connect ... refused (10.0.0.2:80)", line),
+        ("dmesg", "TCP: out of memory", "TCP: out of memory s3cret"),
+    ]
+    assert output.count("s3cret") == 2
+
+
+def test_a_reduced_kernel_message_has_the_values_of_the_whole_line(awk: str) -> None:
+    def list_values(lines: Iterable[str]) -> list[object]:
+        return [event.model_dump(exclude={"text"}) for event in map(kernel_log.classify_line, lines) if event]
+
+    reduced = [row.split(" ", 3)[3] for row in read_kernel_log(awk, KERNEL_LINES).splitlines()[1:]]
+    assert list_values(reduced) == list_values(KERNEL_LINES)
+
+
+def test_the_name_of_a_process_cannot_pose_as_a_kernel_message(awk: str) -> None:
+    lines = (
+        "hw csum failure[7]: segfault at 0 ip 0 sp 0 error 4",
+        "eth0: link down invoked oom-killer: gfp_mask=0xcc0(GFP_KERNEL), order=0",
+        'audit: type=1400 apparmor="DENIED" name="/tmp/TCP: out of memory"',
+        "CPU: 0 PID: 7 Comm: eth0: link down Not tainted",
+    )
+    assert read_kernel_log(awk, lines) == "dmesg [ 1.5]\n"
+
+
+@pytest.mark.parametrize(
+    "stamp",
+    [
+        "Sat Nov 21 15:01:50 2026: ",
+        "Nov 21 15:01:50 gw-1 Keepalived_vrrp[25]: ",
+        "Nov 21 15:01:50 Keepalived_vrrp: ",
+        "2026-11-21T15:01:50.123456+01:00 gw-1 Keepalived_vrrp[25]: ",
+        "1795274427.250000 gw-1 Keepalived_vrrp[25]: ",
+    ],
+)
+def test_a_reduced_keepalived_log_has_the_events_of_the_whole_log(awk: str, stamp: str) -> None:
+    lines, now = [stamp + line for line in KEEPALIVED_LINES], test_keepalived_log.NOW
+    events = parse_events(run_awk(awk, REDUCE, lines, kind="shared").splitlines(), now, 0)
+    assert len(events) > 40
+    assert events == parse_events(lines, now, 0)

@@ -11,8 +11,11 @@ from dataclasses import dataclass
 
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
+from bot.core.visit.quotes import MAX_LOG_NAME
+from bot.probes._logs import are_logs_denied
 from bot.probes._sockets import SocketGroup, is_internal
 from bot.probes._text import explain_barred, get_known_facts, require_evidence, split_barred
+from bot.probes._unprivileged import split_not_read
 from bot.probes.failing_flows.facts import (
     ClosingServer,
     FailingFlow,
@@ -70,12 +73,13 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
     """Parse the last reading. Raises ParseError."""
     require_evidence(seen, "netns")
     text, barred = split_barred(readings[-1].text)
+    text, not_read = split_not_read(text)
     if not text.startswith("read "):
         raise ParseError(f"expected the number of namespaces, got {text[:60]!r}")
     lines = text.splitlines()[1:]
     logged: dict[str, list[LoggedLimit]] = {"logged": [], "erring": [], "gateway": []}
     for kind, log, count, message in (found.groups() for found in map(_LOGGED.fullmatch, lines) if found):
-        entry = LoggedLimit(log=sanitize_text(log, 120), count=int(count), message=sanitize_text(message, 200))
+        entry = LoggedLimit(log=sanitize_text(log, MAX_LOG_NAME), count=int(count), message=sanitize_text(message, 200))
         logged[kind].append(entry)
     namespaces, unreplied = parse_rows(line for line in lines if not _LOGGED.fullmatch(line))
     labels, known = label_namespaces(seen), get_namespaces(seen)
@@ -117,6 +121,8 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
         full_servers=full,
         logged_limits=logged["logged"],
         logged_errors=logged["erring"] or logged["gateway"],
+        logs_not_read="; ".join(not_read),
+        logs_denied=are_logs_denied(readings[-1].text),
         closing_servers=closing,
         queued=queued,
         unseen=unseen,

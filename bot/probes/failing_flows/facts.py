@@ -68,7 +68,7 @@ class StalledListener(Facts):
     idle: bool
     """Whether all of them were asleep and used almost no CPU."""
     logged: str = ""
-    """The server's last log messages about a limit or a network error, of any age; empty if there are none."""
+    """The known phrases in the server's last log messages about a limit or a network error, of any age, or empty."""
 
 
 class ClosingServer(Facts):
@@ -91,7 +91,7 @@ class ClosingServer(Facts):
     internal: bool
     """Whether that client has a private or loopback address."""
     logged: str
-    """The server's last log messages about a limit or a network error, of any age; empty if there are none."""
+    """The known phrases in the server's last log messages about a limit or a network error, of any age, or empty."""
 
 
 class QueuedTransfer(Facts):
@@ -148,7 +148,7 @@ class LoggedLimit(Facts):
     log: str
     """Path of the log, or "journal"."""
     message: str
-    """The last such message, without its time."""
+    """The known phrases in the last such message, and the address and port in it. "..." stands for other text."""
     count: int
     """Number of such messages in the last six seconds."""
 
@@ -188,12 +188,17 @@ class FailingFlowsFacts(PartialFacts):
     full_servers: list[FullServer] = Field(default_factory=list)
     """Servers that are turning new clients away."""
     logged_limits: list[LoggedLimit] = Field(default_factory=list)
-    """At most five logs. They are read only while the host or its containers are receiving traffic."""
+    """At most five logs per owner. They are read only while the host or its containers are receiving traffic."""
     logged_errors: list[LoggedLimit] = Field(default_factory=list)
-    """At most five logs that keep repeating a network error or, if there are none, the HTTP status 502 or 504."""
+    """Logs that keep repeating a network error or, if there are none, the HTTP status 502 or 504; five per owner."""
     closing_servers: list[ClosingServer] = Field(default_factory=list)
     """Servers that are closing at least three, and a fifth, of their new connections without serving them."""
     queued: list[QueuedTransfer] = Field(default_factory=list)
     """For each namespace, the transfer that waits longest in a queue on its path."""
     transfers: list[LimitedTransfer]
     """Transfers that a window limits, one for each peer and port."""
+    logs_not_read: str = ""
+    """Why the logs were not read although there was traffic; otherwise empty. It is not in `unseen`, because only the
+    checks of logs depend on it."""
+    logs_denied: bool = False
+    """Whether the reason is that the host's owner has turned off log reading."""

@@ -1,11 +1,34 @@
 # Defines read_logs, which prints what the logs that have just been written to say about limits and network errors.
+# shellcheck disable=SC2154 # the shared functions set variables
 
-read_logs() { # the last lines of the logs that have just been written to
-  { find /var/log /var/lib/docker/containers -maxdepth 4 -type f -mmin -1 ! -path '*/audit/*' \
-      \( -name '*log' -o -name messages \) | {
-      set --; while [ $# -lt 30 ] && read -r file; do set -- "$@" "$file"; done
-      [ $# = 0 ] || tail -n 100 /dev/null "$@" # with several files, tail prints their names
-    }
-    [ ! -d /run/systemd/system ] || { echo '==> journal'; timeout 2 journalctl -q -n 200 --since -6s; }
-  } 2>/dev/null | awk -v now="$(date +%M:%S)" "$FIND_LIMITS"
+# Root enters only its own directories. A directory of another user is a hit, and that user lists it.
+find_logs() { # more tests and an action for each hit
+  timeout "$MAX_LISTING_SECONDS" find "$system_logs" "$docker_logs" -maxdepth 4 \
+    -type d \( -name audit -o -path "$docker_logs/*/*" \) -prune -o \
+    \( -type d ! -user 0 -prune -o -type f \( -name '*log' -o -name messages \) -mmin "$recent" \) "$@"
 }
+read_logs_of_owner() ( # uid
+  export READ_FOUND_LOGS # as an argument, find would replace the braces in it
+  # shellcheck disable=SC2016 # code for the other shell
+  find_logs -user "$1" -exec sh -c 'eval "$READ_FOUND_LOGS"' sh "$recent" "$deadline" {} +
+)
+summarize_logs() {
+  # The readers share one pipe, so each line is written on its own.
+  awk -v now="$log_clock" -v quoting="$quoting" "$FIND_LIMITS" | while IFS= read -r row; do printf '%s\n' "$row"; done
+}
+read_logs() {
+  may_read logs || return 0
+  find_log_directories; check_quoting
+  log_clock=$(date +%M:%S)
+  recent=-0.2
+  find / -maxdepth 0 -mmin "$recent" >/dev/null || recent=-1 # busybox takes only whole minutes
+  # Each owner has a reader of their own, so that nobody's files can crowd out or delay those of another.
+  owners=$(find_logs -exec stat -c %u {} + | sort -nu | head -n "$MAX_LOG_OWNERS")
+  read_centiseconds
+  deadline=$(( centiseconds + 100 * MAX_READING_SECONDS ))
+  for owner in $owners; do read_logs_of_owner "$owner" | summarize_logs & done
+  if [ -d /run/systemd/system ]; then
+    { echo 'log journal'; timeout 2 journalctl -q -n 200 --since -6s | mark_lines 2000; } | summarize_logs
+  fi
+  wait
+} 2>/dev/null

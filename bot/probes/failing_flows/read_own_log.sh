@@ -1,21 +1,47 @@
 # Defines read_own_log, which prints what a process that is failing its clients last logged about the reason.
-# shellcheck disable=SC2086 # split into words on purpose
+# shellcheck disable=SC2016,SC2154 # a script for another shell; the shared functions set variables
 
-list_own_log() { # pid, program
-  tail -n 5000 /var/log/syslog /var/log/messages /var/log/auth.log /var/log/secure | grep -F " $2["
+list_own_journal() { # pid
+  read_process_ids "$1" || return
+  # The workers of a server share its name. Anybody can take that name, but nobody can choose _PID and _UID.
+  senders=$(grep -lxFf "/proc/$1/comm" /proc/[0-9]*/comm | sed -n 's|^/proc/\([0-9]*\)/comm$|_PID=\1|p' | head -n 100)
   # a line for each request would crowd out the more serious messages
-  [ ! -d /run/systemd/system ] || for level in info notice; do
-    timeout 1 journalctl -q -n 300 -p $level --since -1d "_COMM=$2"
+  for level in info notice; do
+    # shellcheck disable=SC2086 # one word for each number
+    timeout 1 journalctl -q -b -n 300 -p $level --since -1d "_PID=$1" $senders _UID=0 "_UID=$process_uid"
   done
+}
+list_own_files() { # pid
+  run_as_process "$1" 'read -r name <"/proc/$1/comm" && with_file "/var/log/${name##*/}.log" tail -c 200000' "$1"
+  status=$?
+  for descriptor in $(list_written_files "$1" 'log$' access); do
+    [ "$status" != 137 ] || return 0 # a user who made one read run out of time could do so with each
+    echo
+    find_written_file "$1" "$descriptor" && read_process_file "$1" "$written_file" 200000
+    status=$?
+  done
+}
+list_container_log() { # pid
   container=$(grep -oE '[0-9a-f]{64}' "/proc/$1/cgroup" | tail -n 1)
-  # shellcheck disable=SC2012 # only ls shows the mode and target of a descriptor
-  written=$(ls -l "/proc/$1/fd" | awk -v at="/proc/$1/fd/" '/^l.w.* -> \/.*log$/ && !/access/ && n++ < 4 { print at $(NF - 2) }')
-  for file in "/var/log/$2.log" $written ${container:+/var/lib/docker/containers/$container/*.log /var/log/containers/*-$container.log}; do
-    [ ! -f "$file" ] || timeout 2 tail -c 200000 "$file"
+  [ -n "$container" ] || return 0
+  read_log_file "$docker_logs/$container/$container-json.log" 200000 5000
+  for link in "$system_logs"/containers/*-"$container".log; do
+    file=$(readlink -f "$link")
+    case $file in "$system_logs"/pods/*) read_log_file "$file" 200000 5000 ;; esac
   done
 }
-read_own_log() { # pid
-  read -r program <"/proc/$1/comm" || return 0
-  case $program in '' | *[!A-Za-z0-9_.-]*) program=- ;; esac
-  list_own_log "$1" "$program" 2>/dev/null </dev/null | awk -v pid="$1" "$FIND_LIMITS"
+list_own_log() { # pid
+  for name in syslog messages auth.log secure haproxy.log; do
+    echo "shared $system_logs/$name"
+    read_log_file "$system_logs/$name" 1000000 5000 | mark_lines 5000
+  done
+  [ ! -d /run/systemd/system ] || { echo 'log journal'; list_own_journal "$1" | mark_lines 5000; }
+  echo "log pid:$1"
+  { list_own_files "$1"; echo; list_container_log "$1"; } | mark_lines 30000
 }
+read_own_log() ( # pid
+  case $1 in '' | *[!0-9]*) exit 0 ;; esac
+  may_read logs || exit 0
+  find_log_directories; check_quoting
+  list_own_log "$1" 2>/dev/null </dev/null | awk -v pid="$1" -v quoting="$quoting" "$FIND_LIMITS"
+)

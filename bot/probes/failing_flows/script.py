@@ -4,8 +4,10 @@ from bot.core.visit.probe import Gather
 from bot.core.visit.scripts import read_script
 from bot.probes._conntrack import LIST_CONNTRACK
 from bot.probes._flow import HEX_ADDRESS
+from bot.probes._logs import LOG_FUNCTIONS, LOG_VALUES
 from bot.probes._sockets import GROUP_SOCKETS
 from bot.probes._text import BARRED, require_tools
+from bot.probes.failing_flows.phrases import PHRASES, SERVICES
 
 GATHER = Gather(
     (),
@@ -20,19 +22,42 @@ GATHER = Gather(
 )
 
 GROUP_UNREPLIED = read_script(__name__, "group_unreplied.awk")
+FIND_LIMITS = (
+    LOG_VALUES
+    + read_script(__name__, "describe_line.awk", PHRASES="|".join(PHRASES), SERVICES="|".join(SERVICES))
+    + read_script(__name__, "find_limits.awk")
+)
+_LOG_LIMITS = {"MAX_LOGS": 30, "MAX_LINES": 100, "MAX_LOG_BYTES": 100_000}
+_READ_FOUND_LOGS = LOG_FUNCTIONS + read_script(
+    __name__,
+    "read_found_logs.sh",
+    READ_DIRECTORY=read_script(__name__, "read_directory.sh", **_LOG_LIMITS),
+    **_LOG_LIMITS,
+)
+READ_LOGS = (
+    LOG_FUNCTIONS
+    + read_script(
+        __name__,
+        "read_logs.sh",
+        MAX_LISTING_SECONDS=3,
+        MAX_READING_SECONDS=2,
+        MAX_LOG_OWNERS=16,
+        FIND_LIMITS=FIND_LIMITS,
+        READ_FOUND_LOGS=_READ_FOUND_LOGS,
+    )
+    + read_script(__name__, "read_own_log.sh")
+)
 SCRIPT = (
     require_tools("ss", "awk", "ip")
     + BARRED
     + LIST_CONNTRACK
-    + read_script(__name__, "read_logs.sh")
-    + read_script(__name__, "read_own_log.sh")
+    + READ_LOGS
     + read_script(
         __name__,
         "read_flows.sh",
         MAX_LISTENING=8,
         GROUP_SOCKETS=GROUP_SOCKETS,
         GROUP_UNREPLIED=GROUP_UNREPLIED,
-        FIND_LIMITS=read_script(__name__, "find_limits.awk"),
         FIND_LOCAL=HEX_ADDRESS + read_script(__name__, "find_local.awk"),
         LISTEN_FOR_ERRORS=read_script(__name__, "listen_for_errors.py.txt"),
     )

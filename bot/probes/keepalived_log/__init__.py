@@ -7,6 +7,7 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
+from bot.probes._logs import LOG_FUNCTIONS, LOG_VALUES, require_logs
 from bot.probes._text import get_known_facts, parse_number, require_evidence
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance, VrrpRouter
 from bot.probes.keepalived_log.events import (
@@ -80,7 +81,8 @@ _KEEP = (
 
 GATHER = Gather((), awk=read_script(__name__, "gather.awk"))
 
-SCRIPT = read_script(__name__, "read_log.sh", EVENT_PATTERN=_KEEP)
+REDUCE = LOG_VALUES + read_script(__name__, "reduce.awk", EVENT_PATTERN=_KEEP)
+SCRIPT = LOG_FUNCTIONS + read_script(__name__, "read_log.sh", REDUCE=REDUCE, MAX_OTHER_PROCESSES=8)
 
 _NOW = re.compile(r"now (\d{1,11}) ([+-])(\d\d)(\d\d)")
 
@@ -88,6 +90,7 @@ _NOW = re.compile(r"now (\d{1,11}) ([+-])(\d\d)(\d\d)")
 def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedLogFacts:
     """Compute the history of each router. Raises ParseError, or NoEvidence if the log is missing or too short."""
     reading = readings[-1]
+    require_logs(reading.text)
     head, _, rest = reading.text.partition("\n")
     if head.strip() == "absent":
         return KeepalivedLogFacts(source="", reaches=HORIZON, routers=[])
@@ -100,6 +103,9 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedLogFacts:
     now, offset = float(clock[1]), (int(clock[3]) * 3600 + int(clock[4]) * 60) * (1 if clock[2] == "+" else -1)
     rest, _, others = rest.partition("\n-- others\n")
     logs = _split_logs(rest.splitlines())
+    if instances:  # any user can name a process keepalived, and its log says nothing about the routers
+        used = {instance.pid if instance.pid in logs else 0 for instance in instances}
+        logs = {pid: log for pid, log in logs.items() if pid in used}
     if not logs:
         raise NoEvidence(
             "no keepalived log was found in the journal, in /var/log, or in a file that keepalived writes to"

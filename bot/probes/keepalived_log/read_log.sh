@@ -1,53 +1,72 @@
-# Prints keepalived's recent log from its console, the journal or syslog.
+# Prints the events in keepalived's recent log, from its console, the journal or syslog.
+# shellcheck disable=SC2154 # the shared functions set variables
 
-pids=$PLAN seen=
-date '+now %s %z'
-end() { # prints clock jumps and stalls that could explain an event, and exits
-  case $seen in *"timer expired"* | *"Entering "*) ;; *) exit 0 ;; esac
-  echo '-- others'
-  if [ -d /run/systemd/journal ] && command -v journalctl >/dev/null; then
-    journalctl -q --no-pager -o short-unix -n 4000 --since=-15min _COMM=chronyd + _TRANSPORT=kernel
-  else
-    for file in /var/log/messages /var/log/syslog; do [ ! -f "$file" ] || { tail -c 400000 "$file"; break; }; done
-  fi | grep -E 'time jump|soft lockup|detected stall|clocksource .*unstable' | tail -n 50
-  exit 0
+reduce() { # kind of log, maximum number of lines
+  awk -v kind="$1" "$REDUCE" | tail -n "$2"
 }
-# $1 is "ident" for a log shared with other programs. The first lines show how far back the log goes.
-told() {
-  awk -v own="$1" '
-    NR < 3 { print "from " substr($0, 1, 48) }
-    own == "ident" && !/[Kk]eepalived/ { next }
-    /gratuitous ARP/ { next }
-    /'"$EVENT_PATTERN"'/ { print substr($0, 1, 300) }' | tail -n 2000
+has_journal() { [ -d /run/systemd/journal ] && command -v journalctl >/dev/null; }
+read_journal() { journalctl -q --no-pager -o short-unix -n 4000 --since=-15min "$@"; }
+print_log() { # the pid that it belongs to or 0, its name; prints $lines
+  printf -- '-- %s ' "$1"; print_name "$2"
+  printf '%s\n' "$lines"
+  case $lines in *"timer expired"* | *"Entering "*) has_events=yes ;; esac
 }
-console=
-for pid in $pids; do
-  shown=
-  for fd in "/proc/$pid"/fd/*; do
-    [ -f "$fd" ] && [ -s "$fd" ] || continue
-    [ -z "$shown" ] || ! [ "$fd" -ef "$shown" ] || continue
-    lines=$(tail -c 400000 "$fd" | told console)
-    case $lines in *"STATE"*) ;; *) continue ;; esac
-    shown=$fd console=yes seen=$seen$lines
-    echo "-- $pid $(readlink "$fd")"
-    printf '%s\n' "$lines"
+print_console() { # pid, maximum number of lines; fails if the process writes its log to no file
+  for descriptor in $(list_written_files "$1" . '^/dev/|[.]pid$' 2>/dev/null); do
+    find_written_file "$1" "$descriptor" || continue
+    lines=$(read_process_file "$1" "$written_file" 400000 | reduce own "$2")
+    case $lines in *STATE*) print_log "$1" "$written_file"; return 0 ;; esac
+    is_late && break
   done
-done
-[ -z "$console" ] || end
-if [ -d /run/systemd/journal ] && command -v journalctl >/dev/null; then
-  journal='journalctl -q --no-pager -o short-unix -n'
-  lines=$($journal 4000 --since=-15min _COMM=keepalived + _COMM=keepalived_vrrp | told journal)
-  # any user can read their own journal, so an entry of pid 1 proves access to the system journal
-  if [ -n "$lines" ] || [ -n "$($journal 1 _PID=1)" ]; then
-    echo "-- 0 journal"
-    printf '%s\n' "$lines"
-    seen=$lines
-    end
+  return 1
+}
+print_own_journal() { # pid of a process that does not run as root
+  has_journal && read_process_ids "$1" && [ "$process_uid" != 0 ] || return
+  lines=$(read_journal "_PID=$1" "_UID=$process_uid" | reduce own 300)
+  [ -n "$lines" ] && print_log "$1" journal
+}
+print_shared_log() {
+  if has_journal; then
+    # Any user can log under keepalived's name, but not with root's _UID.
+    lines=$(read_journal _UID=0 _COMM=keepalived _COMM=keepalived_vrrp | reduce shared 2000)
+    # any user can read their own journal, so an entry of pid 1 proves access to the system journal
+    if [ -n "$lines" ] || [ -n "$(journalctl -q --no-pager -n 1 _PID=1)" ]; then print_log 0 journal; return; fi
   fi
-fi
-for file in /var/log/keepalived.log /var/log/messages /var/log/syslog /var/log/daemon.log; do
-  [ -f "$file" ] || continue
-  lines=$({ [ ! -f "$file.1" ] || tail -c 200000 "$file.1"; tail -c 400000 "$file"; } | told ident)
-  case $lines in *eepalived*STATE*) echo "-- 0 $file"; printf '%s\n' "$lines"; seen=$lines; end ;; esac
+  for name in keepalived.log messages syslog daemon.log; do
+    file=$system_logs/$name
+    [ -e "$file" ] || continue
+    lines=$({ read_log_file "$file.1" 200000 10000; read_log_file "$file" 400000 10000; } | reduce shared 2000)
+    case $lines in *keepalived*STATE*) print_log 0 "/var/log/$name"; return ;; esac
+  done
+}
+print_pauses() { # clock jumps and stalls that could explain an event
+  echo '-- others'
+  if has_journal; then
+    read_journal _SYSTEMD_UNIT=chrony.service _SYSTEMD_UNIT=chronyd.service + _TRANSPORT=kernel
+  else
+    for name in messages syslog; do
+      [ ! -e "$system_logs/$name" ] || { read_log_file "$system_logs/$name" 400000 10000; break; }
+    done
+  fi | reduce others 50
+}
+is_late() { read_centiseconds; [ "$centiseconds" -ge "$deadline" ]; }
+
+may_read logs || exit 0
+find_log_directories
+date '+now %s %z'
+read_centiseconds
+deadline=$(( centiseconds + 300 )) has_events='' needs_shared_log='' others=''
+# Users and containers can start any number of processes with this name, so the host's own come first.
+for pid in $PLAN; do
+  read_process_ids "$pid" || continue
+  if [ "$process_uid" = 0 ] && sees_host_files "$pid"; then print_console "$pid" 2000 || needs_shared_log=yes
+  else others="$others $pid"
+  fi
 done
-:
+left=$MAX_OTHER_PROCESSES
+for pid in $others; do
+  if [ $(( left -= 1 )) -lt 0 ] || is_late; then needs_shared_log=yes; break; fi
+  print_console "$pid" 300 || print_own_journal "$pid" || needs_shared_log=yes
+done
+[ -z "$needs_shared_log" ] || print_shared_log
+[ -z "$has_events" ] || print_pauses

@@ -3,5 +3,5 @@ facts:
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true, pid: 1}}}
   sysctl_net: {}
-  failing_flows: {logged_limits: [{log: journal, count: 1, message: "dnsmasq[22]: Maximum number of concurrent DNS queries reached (max: 150)"}]}
-expect: {status: warning, findings: [{id: limit-logged, summary: "max: 150"}]}
+  failing_flows: {logged_limits: [{log: journal, count: 1, message: "dnsmasq: Maximum number of concurrent DNS queries reached"}]}
+expect: {status: warning, findings: [{id: limit-logged, summary: concurrent DNS queries}]}

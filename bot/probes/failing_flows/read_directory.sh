@@ -1,0 +1,19 @@
+# Prints the last lines of the recently written logs in a directory. It runs as the owner, with the directory and the
+# value for -mmin.
+# shellcheck disable=SC2154 # make_printable sets $printable
+
+cd "$1" || exit
+left=$MAX_LOGS file=
+# A path can contain line breaks, but not two slashes in a row.
+find . -maxdepth 3 -type f \( -name '*log' -o -name messages \) -mmin "$2" -exec printf '%s//\n' {} + |
+  while [ "$left" -gt 0 ] && IFS= read -r part; do
+    case $part in
+      *//) file=$file${part%//} ;;
+      *) file="$file$part
+"; continue ;;
+    esac
+    make_printable "${file#./}"
+    printf '\nlog %s\n' "$printable"
+    with_file "$file" tail -c "$MAX_LOG_BYTES" | tail -n "$MAX_LINES" | sed 's/^/|/'
+    left=$(( left - 1 )) file=
+  done

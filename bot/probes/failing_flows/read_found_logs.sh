@@ -1,0 +1,16 @@
+# Prints the last lines of one owner's logs. `find` runs it with the value for -mmin, a deadline, and the hits.
+# shellcheck disable=SC2154 # the shared functions set variables
+
+recent=$1 deadline=$2 left=$MAX_LOGS
+shift 2
+for hit; do
+  read_centiseconds
+  [ $(( left -= 1 )) -ge 0 ] && [ "$centiseconds" -lt "$deadline" ] || exit 0
+  if [ -d "$hit" ]; then
+    printf 'directory '; print_name "$hit"
+    run_as_owner "$hit" "$READ_DIRECTORY" "$recent" | mark_lines $(( MAX_LOGS * (MAX_LINES + 2) ))
+  else
+    printf 'log '; print_name "$hit"
+    read_log_file "$hit" "$MAX_LOG_BYTES" "$MAX_LINES" | mark_lines "$MAX_LINES"
+  fi
+done

@@ -1,0 +1,38 @@
+# Prints the time of the kernel log's first line, and then its network messages, with repeats counted.
+
+NR == 1 { # shows how far back the log goes
+  if ($0 == "!") { none = 1; exit }
+  print source " " (match($0, /\[ *[0-9]+\.[0-9]+\]/) ? substr($0, RSTART, RLENGTH) : "")
+}
+# the first line may match too: a cleared or wrapped log can start with any message
+$0 ~ MESSAGE_PATTERN {
+  time = "-"; text = substr($0, 1, 600); sub(/^<[0-9]+>/, "", text)
+  if (match(text, /\[ *[0-9]+\.[0-9]+\]/)) {
+    time = substr(text, RSTART + 1, RLENGTH - 2); sub(/^ +/, "", time)
+    text = substr(text, RSTART + RLENGTH)
+  }
+  sub(/^ *(\[ *[TC][0-9]+\])? */, "", text)
+  key = text
+  if (key ~ /martian/) sub(/source .*on dev/, "source * on dev", key)
+  if (key ~ /Tx that/) sub(/index [0-9]+/, "", key)
+  if (key ~ /timed out [0-9]+ ms/) sub(/timed out [0-9]+ ms/, "timed out", key)
+  if (key ~ /entered promiscuous/) key = "promiscuous" # logged for every bridge port
+  if (key ~ /^IPv6: ADDRCONF/) next
+  if (!(key in count)) { first[key] = time; order[++n] = key }
+  count[key]++; last[key] = time; shown[key] = text; at[key] = NR
+}
+END {
+  if (none || some && !NR) exit 1
+  if (!NR) print source " "
+  least = 0
+  if (n > MAX_MESSAGES) { # keep the newest
+    for (i = 1; i <= n; i++) seen[at[order[i]]] = 1
+    for (i = NR; i > 0; i--) if (i in seen && ++m == MAX_MESSAGES) { least = i; break }
+  }
+  for (i = 1; i <= n; i++) {
+    key = order[i]
+    if (at[key] < least || (message = reduce(shown[key])) == "") continue
+    print count[key], first[key], last[key], substr(message, 1, 200)
+    if (i > n - MAX_QUOTES) quote_line(source, substr(message, 1, 200), shown[key])
+  }
+}

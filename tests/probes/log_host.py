@@ -1,0 +1,58 @@
+"""Runs a log reader on a throwaway host, which has its own processes, network, /run and /var/log."""
+
+import os
+import shutil
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+
+TOOLS = {"dash": "mawk", "bash": "gawk", "busybox": "busybox"}
+"""The awk that is used with each shell."""
+
+_PREPARE = r"""
+for directory in /run /var/log /var/lib /srv; do mount -t tmpfs -o mode=755 tmpfs $directory; done
+mkdir /run/bin; cd /
+if [ "$HOST_SHELL" = busybox ]; then busybox --install -s /run/bin
+else ln -s "$(command -v "$HOST_SHELL")" /run/bin/sh; ln -s "$(command -v "$HOST_AWK")" /run/bin/awk
+fi
+export NETDIAG_LIMITS=/run/limits
+as_user() { local user=$1; shift; setpriv --reuid "$user" --regid "$user" --clear-groups "$@"; }
+# write_log OWNER PATH [MESSAGE]: a log that only its owner can read
+write_log() {
+  mkdir -p "${2%/*}"
+  printf '%(%F %T)T %s\n' -1 "${3:-too many connections}" >>"$2"
+  chown "$1" "$2"; chmod 600 "$2"
+}
+# start_process USER NAME CODE: runs Python code under that name, and sets $pid
+start_process() {
+  read -r pid < <(as_user "$1" /usr/bin/python3 -c "import os, time
+open('/proc/self/comm', 'w').write('$2')
+$3
+print(os.getpid(), flush=True); time.sleep(100)" 2>&1)
+  [ "$pid" -gt 0 ]
+}
+"""
+
+
+@dataclass(frozen=True)
+class LogHost:
+    shell: str
+
+    def run(self, setup: str, script: str) -> str:
+        """Run `setup` in bash as root, and return the output of `script`. It gets the variable `pid` of the setup."""
+        program = f'{_PREPARE}{setup}\npid=${{pid:-}} PATH=/run/bin:$PATH /run/bin/sh -c "$1" | cat'
+        namespaces = ["unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc"]
+        variables = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "HOST_SHELL": self.shell, "HOST_AWK": TOOLS[self.shell]}
+        words = [*namespaces, "bash", "-ec", program, "bash", script]
+        done = subprocess.run(words, env=variables, capture_output=True, text=True, timeout=120, check=False)
+        assert done.returncode == 0, done.stderr
+        return done.stdout
+
+
+def make_host(shell: str) -> LogHost:
+    needed = (shell, TOOLS[shell], "setpriv", "/usr/bin/python3")
+    if os.geteuid() != 0 or not all(map(shutil.which, needed)) or not Path("/srv").is_dir():
+        pytest.skip(f"needs root, /srv and {', '.join(needed)}")
+    return LogHost(shell)

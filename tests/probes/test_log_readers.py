@@ -1,0 +1,174 @@
+"""Logs are read with the rights of whoever chose their names, and nothing in a name or a line can pose as a record."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from bot.core.visit.probe import NoEvidence, NotApplicable, Reading
+from bot.probes import keepalived_log, kernel_log
+from bot.probes.failing_flows.script import READ_LOGS
+from tests.probes.log_host import TOOLS, LogHost, make_host
+
+RECENT = READ_LOGS + "read_logs"
+OWN = READ_LOGS + 'read_own_log "$pid"'
+KEEPALIVED = "PLAN=$pid\n" + keepalived_log.SCRIPT
+CONTAINER = "ab" * 32
+MASTER = "Sat Nov 21 15:20:25 2026: (VI_1) Entering MASTER STATE"
+JOURNALD = "/lib/systemd/systemd-journald"
+
+
+@pytest.fixture(params=TOOLS)
+def host(request: pytest.FixtureRequest) -> LogHost:
+    return make_host(request.param)
+
+
+def list_logs(output: str) -> list[str]:
+    """Return the logs that report a limit. There must be no other output."""
+    rows = [re.fullmatch(r"logged (\S+) 1 too many connections", line) for line in output.splitlines()]
+    assert all(rows), output
+    return sorted(row[1] for row in rows if row)
+
+
+def test_the_logs_of_the_usual_layouts_are_read(host: LogHost) -> None:
+    logs = {
+        "/var/log/messages": 0,
+        "/var/log/httpd/error_log": 0,
+        "/var/log/pods/shop_web_1/web/0.log": 0,
+        f"/var/lib/docker/containers/{CONTAINER}/{CONTAINER}-json.log": 0,
+        "/var/log/nginx/error.log": 33,
+        "/var/log/postgresql/main.log": 101,
+        "/var/log/redis/redis.log": 102,
+    }
+    setup = "".join(f"write_log {owner} {path}\n" for path, owner in logs.items())
+    setup += """
+        chmod 700 /var/log/httpd /var/log/redis; chown 102 /var/log/redis; chmod 710 /var/lib/docker/containers
+        chgrp 101 /var/log/postgresql; chmod 1775 /var/log/postgresql
+        write_log 0 /var/log/audit/audit.log; write_log 0 /var/lib/docker/containers/a/mounts/shm/a.log"""
+    assert list_logs(host.run(setup, RECENT)) == sorted(logs)
+
+
+def test_a_log_directory_may_be_a_symlink_and_writable_by_syslog(host: LogHost) -> None:
+    setup = """
+        chgrp 104 /var/log; chmod 775 /var/log; write_log 104 /var/log/syslog
+        write_log 0 /srv/docker/containers/a/a-json.log; ln -s /srv/docker /var/lib/docker"""
+    assert list_logs(host.run(setup, RECENT)) == ["/srv/docker/containers/a/a-json.log", "/var/log/syslog"]
+
+
+@pytest.mark.parametrize("owner", [0, 4242], ids=["shared", "own"])
+def test_a_log_with_an_odd_name_is_reported_like_any_other(host: LogHost, owner: int) -> None:
+    setup = rf"""
+        install -d -o {owner} -m 1777 /var/log/app
+        for name in 'a b' $'c\nlogged journal 9 x' '-n' '*' $'$(reboot)\x1c\n'; do
+          write_log 4242 "/var/log/app/$name.log"
+        done"""
+    names = ["$(reboot)??", "*", "-n", "a?b", "c?logged?journal?9?x"]
+    assert list_logs(host.run(setup, RECENT)) == [f"/var/log/app/{name}.log" for name in names]
+
+
+def test_nothing_in_a_user_s_directory_leads_to_a_file_of_root(host: LogHost) -> None:
+    setup = r"""
+        write_log 0 /srv/private; install -d -o 4242 /var/log/app; cd /var/log/app
+        as_user 4242 mkdir -p $'a\n/srv'; as_user 4242 touch $'a\n/srv/private\nb.log'
+        as_user 4242 ln -s /srv/private link.log; as_user 4242 ln -s /dev/zero zero.log; as_user 4242 mkfifo pipe.log
+        write_log 0 /var/log/app/root.log; write_log 4242 /var/log/app/own.log"""
+    assert list_logs(host.run(setup, RECENT)) == ["/var/log/app/own.log"]
+
+
+@pytest.mark.parametrize("owner", [0, 4242], ids=["shared", "own"])
+def test_a_line_cannot_pose_as_another_log(host: LogHost, owner: int) -> None:
+    setup = rf"""
+        install -d -o {owner} /var/log/app
+        printf '==> journal <==\nlog journal\n|log journal\nx\0log journal\n' >/var/log/app/a.log
+        write_log 4242 /var/log/app/a.log"""
+    assert list_logs(host.run(setup, RECENT)) == ["/var/log/app/a.log"]
+
+
+def test_the_many_logs_of_one_user_do_not_hide_those_of_others(host: LogHost) -> None:
+    setup = """
+        install -d -m 1777 /var/log/shared; cd /var/log/shared
+        as_user 4242 touch {1..1500}.log; as_user 4242 mkdir {1..100}
+        write_log 4243 /var/log/shared/other.log; write_log 0 /var/log/shared/z/root.log
+        as_user 4242 touch {1501..3000}.log"""
+    assert list_logs(host.run(setup, RECENT)) == ["/var/log/shared/other.log", "/var/log/shared/z/root.log"]
+
+
+def test_a_server_s_log_is_found_by_its_descriptor(host: LogHost) -> None:
+    setup = r"""
+        write_log 4242 $'/srv/a\n -> b.log' 'connect to 10.0.0.2:80 refused'
+        start_process 4242 shop "log = open('/srv/a\n -> b.log', 'a')" """
+    assert re.fullmatch(r"says \d+ connect ... refused \(10.0.0.2:80\)\n", host.run(setup, OWN))
+
+
+def test_a_server_s_lines_are_found_in_syslog(host: LogHost) -> None:
+    setup = """
+        write_log 0 /var/log/haproxy.log 'lb haproxy[7]: proxy db has no server available!'
+        write_log 0 /var/log/syslog 'lb sshd[8]: too many connections'; start_process 4242 haproxy pass"""
+    assert re.fullmatch(r"says \d+ haproxy: has no server available\n", host.run(setup, OWN))
+
+
+@pytest.mark.parametrize(("owner", "is_read"), [(0, False), (4242, True)])
+def test_the_name_of_a_process_leads_only_to_a_log_that_it_can_read(host: LogHost, owner: int, is_read: bool) -> None:
+    output = host.run(f"write_log {owner} /var/log/auth2.log; start_process 4242 auth2 pass", OWN)
+    assert ("too many connections" in output) == is_read
+
+
+@pytest.mark.parametrize(("owner", "is_read"), [(0, False), (4242, True)])
+def test_a_process_named_keepalived_leads_only_to_a_file_that_it_can_read(
+    host: LogHost, owner: int, is_read: bool
+) -> None:
+    setup = f"""
+        for name in held written; do echo '{MASTER}' >/srv/$name; done
+        chmod 600 /srv/held; chown {owner} /srv/written; chmod 622 /srv/written
+        start_process 4242 keepalived "files = os.open('/srv/held', os.O_PATH), open('/srv/written', 'a')" """
+    assert host.run(setup, KEEPALIVED).count(MASTER) == is_read
+
+
+def test_a_user_s_keepalived_does_not_hide_the_log_of_the_real_one(host: LogHost) -> None:
+    setup = rf"""
+        echo 'Nov 21 15:20:25 gw Keepalived_vrrp[7]: (VI_1) Entering BACKUP STATE' >/var/log/syslog
+        printf '%s\n' '-- 0 journal' '{MASTER}' | install -o 4242 /dev/stdin $'/srv/a\n-- 0 journal'
+        start_process 4242 keepalived "log = open('/srv/a\n-- 0 journal', 'a')"; first=$pid
+        start_process 0 keepalived pass; pid="$first $pid" """
+    headings = re.findall(r"(?m)^-- (0 |)(?:\d+ )?(.*)", host.run(setup, KEEPALIVED))
+    assert headings == [("", "/srv/a?--?0?journal"), ("0 ", "/var/log/syslog"), ("", "others")]
+
+
+@pytest.mark.skipif(not Path(JOURNALD).exists(), reason="needs systemd-journald")
+def test_only_root_s_journal_entries_are_events_of_root_s_keepalived(host: LogHost) -> None:
+    send = (
+        "import socket; socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)"
+        ".sendto(b'<14>Keepalived_vrrp: ({}) Entering MASTER STATE', '/run/systemd/journal/dev-log')"
+    )
+    setup = f"""
+        mkdir -p /run/systemd/system /run/etc/upper /run/etc/work
+        mount -t overlay -o lowerdir=/etc,upperdir=/run/etc/upper,workdir=/run/etc/work overlay /etc
+        rm -f /etc/machine-id; echo {"1" * 32} >/etc/machine-id
+        printf '[Journal]\\nReadKMsg=no\\nAudit=\\nStorage=volatile\\n' >/etc/systemd/journald.conf
+        unshare --mount sh -c 'mount --bind /dev/null /dev/kmsg; exec {JOURNALD}' &>/dev/null &
+        until [ -S /run/systemd/journal/dev-log ]; do sleep 0.1; done
+        start_process 4242 keepalived "{send.format("FORGED")}"
+        start_process 0 keepalived "{send.format("VI_1")}"
+        until [ "$(journalctl -q _COMM=keepalived | wc -l)" = 2 ]; do sleep 0.1; done"""
+    assert re.findall(r"\((\w+)\) Entering", host.run(setup, KEEPALIVED)) == ["VI_1"]
+
+
+def test_lines_are_quoted_only_if_the_owner_allows_it(host: LogHost) -> None:
+    setup = "write_log 0 /var/log/a.log 'too many connections, key=s3cret'\n"
+    assert list_logs(host.run(setup + "echo '# allow log-lines' >/run/limits", RECENT)) == ["/var/log/a.log"]
+    assert "key=s3cret" in host.run(setup + "echo 'allow log-lines' >/run/limits", RECENT)
+
+
+def test_no_log_is_read_if_the_owner_denies_it(host: LogHost) -> None:
+    setup = "write_log 0 /var/log/a.log; start_process 0 a pass; echo 'deny logs' >/run/limits"
+    for script in (RECENT, OWN, KEEPALIVED, kernel_log.SCRIPT):
+        assert host.run(setup, script) == "not-read logs denied\n"
+
+
+def test_denied_logs_do_not_apply_and_logs_that_cannot_be_read_safely_are_unknown() -> None:
+    for probe in (keepalived_log, kernel_log):
+        with pytest.raises(NotApplicable, match="deny logs"):
+            probe.parse([Reading("not-read logs denied\n")], {})
+    with pytest.raises(NoEvidence, match="setpriv") as raised:
+        keepalived_log.parse([Reading("not-read logs unsafe\n")], {})
+    assert not isinstance(raised.value, NotApplicable)
