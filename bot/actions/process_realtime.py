@@ -51,6 +51,8 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         return Refused(f"process {params.pid} is not a VRRP process of keepalived: only those can be made real-time")
     if router.start_time != params.start_time:
         return Refused(f"process {params.pid} has exited, and its pid has been reused")
+    if router.uid:
+        return Refused(f"process {params.pid} does not run as root (uid {router.uid}): any user can name it keepalived")
     if reason := _reason_to_refuse(router):
         return Refused(reason)
     pid = str(router.pid)

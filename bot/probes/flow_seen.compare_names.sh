@@ -23,7 +23,8 @@ read_settings() { # pid, program
 compare_names() {
   name=$(awk -v to="$flow_to" '$1 == to && $1 !~ /^(127[.]|::1$)/ && $2 ~ /^[A-Za-z0-9][A-Za-z0-9.-]*$/ && !n++ { print $2 }' /etc/hosts)
   [ -z "$name" ] || { may_read files && print_addresses /etc/hosts "$name" -s dns; return; }
-  pid=$(ss -tnp state syn-sent "dst $end:$flow_port" | sed -n 's/.*,pid=\([0-9]*\),fd=[0-9]*)) *$/\1/p' | head -n 1)
+  pid=$(ss -tnpe state syn-sent "dst $end:$flow_port" |
+    awk "$REMOVE_NAMES"'match($0, / owner:[0-9]+/) { print substr($0, RSTART + 7, RLENGTH - 7); exit }')
   [ -n "$pid" ] && read -r program <"/proc/$pid/comm" || return 0
   case $program in '' | *[!A-Za-z0-9_-]*) return 0 ;; esac
   may_read configuration || return 0

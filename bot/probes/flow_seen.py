@@ -17,7 +17,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Seconds
 from bot.probes._conntrack import LIST_CONNTRACK
 from bot.probes._flow import ENTER_FLOW, HEX_ADDRESS, parse_hex_address
-from bot.probes._sockets import GROUP_SOCKETS, parse_group, parse_ip
+from bot.probes._sockets import GROUP_SOCKETS, REMOVE_NAMES, parse_group, parse_ip
 from bot.probes._text import parse_number
 from bot.probes._unprivileged import UNPRIVILEGED, split_not_read
 
@@ -133,7 +133,7 @@ SCRIPT = (
         HEX_ADDRESS=HEX_ADDRESS,
         GROUP_SOCKETS=GROUP_SOCKETS,
     )
-    + read_script(__name__, "flow_seen.compare_names.sh")
+    + read_script(__name__, "flow_seen.compare_names.sh", REMOVE_NAMES=REMOVE_NAMES)
 )
 
 _STALLED_SECONDS = 2

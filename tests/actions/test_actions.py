@@ -265,6 +265,7 @@ KEEPALIVED = KeepalivedFacts(
         router(29, ""),
         router(30, "ext"),
         router(31, "other", realtime_denied=True),
+        router(32, "other", uid=1000),
         blank(VrrpInstance, name="VI_2"),
     ],
 )

@@ -100,6 +100,8 @@ class VrrpInstance(VrrpRouter):
     """Whether its cgroup (v1) has cpu.rt_runtime_us=0, so that even root cannot give it real-time priority."""
     config: str = "keepalived.conf"
     """Path of keepalived's main configuration file."""
+    uid: int = 0
+    """Real user id of the process; 0 for root, and when it is not running."""
 
 
 class KeepalivedFacts(PartialFacts):
@@ -225,6 +227,7 @@ def _build_instance(
         throttled=max(0, last.throttled - first.throttled),
         realtime_denied=pid in last.no_realtime,
         config=sanitize_text(first.main.get(pid, "keepalived.conf"), 200),
+        uid=first.uids.get(pid, 0),
     )
 
 

@@ -27,7 +27,7 @@ READ_CGROUPS='
     for name in cpu.stat cgroup.events freezer.state; do with_file "$group/$name" cat; done
   done'
 echo "-- process"
-[ -z "$pids" ] || grep -sHE "$STAT_LINES"'|^[0-9]+ |^(non)?voluntary_ctxt|^[0-9]*:' $files
+[ -z "$pids" ] || grep -sHE "$STAT_LINES"'|^[0-9]+ |^(non)?voluntary_ctxt|^Uid:|^[0-9]*:' $files
 echo "-- net"
 [ -z "$pids" ] || grep -sHE '^IpExt:|^Ip6(In|Out)McastPkts|:0070 |^[0-9]+[[:space:]]|^[[:space:]]+[0-9A-F]{8} ' $nets
 echo "-- host"
@@ -46,10 +46,7 @@ if [ -n "$pids" ]; then
   done
   printf '%s\n' "$rows"
   spaces=$(printf '%s\n' "$rows" | awk 'NF == 2 && !($2 in seen) { seen[$2] = 1; print $2, $1 }')
-  # The name of a file must not add a line, and any arrow after the first is part of that name.
-  QUOTING_STYLE=escape ls -ln /dev/null $fds 2>/dev/null | awk '
-    /^\/proc\/[0-9]+\/fd:$/ { split($0, part, "/"); pid = part[3] }
-    substr($0, index($0, " -> ")) ~ /^ -> socket:\[[0-9]+\]$/ { print "holds", pid, substr($NF, 9, length($NF) - 9) }'
+  list_descriptors $fds | awk '$3 ~ /^socket:\[[0-9]+\]$/ { print "holds", $1, substr($3, 9, length($3) - 9) }'
 else
   spaces="$NETNS_SELF self"
 fi
@@ -58,7 +55,7 @@ while [ $# -ge 2 ]; do
   enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
   echo "-- addresses $1"
   addresses=$($enter ip -o addr show) || [ ! -d "/proc/$2" ] || exit 1
-  printf '%s\n' "$addresses" | grep ' inet6\{0,1\} .* scope ' # a label can contain line breaks, but is too short for this
+  printf '%s\n' "$addresses" | grep -E "$ADDRESS_ROWS"
   shift 2
 done
 [ "$SAMPLE" = 1 ] || exit 0

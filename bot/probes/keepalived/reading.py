@@ -66,8 +66,10 @@ class KeepalivedReading:
     no_realtime: set[int] = field(default_factory=set)
     """Processes whose cgroup has no real-time budget."""
     groups_joined6: dict[int, set[str]] = field(default_factory=dict)
+    uids: dict[int, int] = field(default_factory=dict)
 
 
+_UID = re.compile(r"Uid:\s+([0-9]{1,10})")
 _HEAD = re.compile(r"-- (process|net|host|links|addresses|file)(?: (\d{1,20}|self))?(?: (/.{1,300}))?")
 
 
@@ -125,6 +127,8 @@ def _parse_processes(look: KeepalivedReading, lines: Sequence[str]) -> None:
                     look.waits[pid], look.runs[pid] = parse_number(words[1]), parse_number(words[2])
             case "status" if text.startswith(("voluntary", "nonvoluntary")):
                 look.switches[pid] = look.switches.get(pid, 0) + parse_number(text.split()[-1])
+            case "status" if uid := _UID.match(text):
+                look.uids[pid] = int(uid[1])
             case "cgroup":
                 look.groups.setdefault(pid, []).append(text)
 

@@ -3,7 +3,7 @@
 from bot.core.visit.probe import Gather
 from bot.core.visit.scripts import read_script
 from bot.probes._keepalived_files import define_readers
-from bot.probes._text import STAT_LINES
+from bot.probes._text import ADDRESS_ROWS, LIST_DESCRIPTORS, STAT_LINES
 from bot.probes._unprivileged import UNPRIVILEGED
 
 _FILTER = read_script(__name__, "filter_configuration.awk")
@@ -11,5 +11,8 @@ _FILTER = read_script(__name__, "filter_configuration.awk")
 GATHER = Gather(("/etc/keepalived/keepalived.conf",), first=("pid/stat",), awk=read_script(__name__, "gather.awk"))
 
 SCRIPT = (
-    UNPRIVILEGED + define_readers(_FILTER, 200_000) + read_script(__name__, "read_processes.sh", STAT_LINES=STAT_LINES)
+    UNPRIVILEGED
+    + LIST_DESCRIPTORS
+    + define_readers(_FILTER, 200_000)
+    + read_script(__name__, "read_processes.sh", STAT_LINES=STAT_LINES, ADDRESS_ROWS=ADDRESS_ROWS)
 )
