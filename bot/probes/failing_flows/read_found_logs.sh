@@ -3,6 +3,7 @@
 
 recent=$1 deadline=$2 left=$MAX_LOGS
 shift 2
+find_drop_tool || exit # each read would otherwise look for it again
 for hit; do
   read_centiseconds
   [ $(( left -= 1 )) -ge 0 ] && [ "$centiseconds" -lt "$deadline" ] || exit 0
