@@ -326,8 +326,8 @@ findings:
         run: "kill -HUP {ipvs.tables[rs.netns].keepalived_pid}"
     offer:
       - action: ipvs.prune
-        # The entry is harmless, and keepalived would add it again.
-        when: rs.configured_at == ""
+        # The entry is harmless, and keepalived would add it again. A configuration that was not read may list it too.
+        when: rs.configured_at == "" && size(ipvs.unseen) == 0
         with:
           netns: "{rs.netns}"
           service: "{rs.service}"

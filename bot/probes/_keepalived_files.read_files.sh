@@ -3,16 +3,16 @@
 # The main file is the argument, or else the one that the command line on standard input names.
 # shellcheck disable=SC2154 # set by the file functions: root, arguments, restored, absolute, printable
 
-print_file() ( # absolute path, levels of includes left
-  text=$(with_file "$1" head -c "$MAX_CONFIG_BYTES") || exit 0
+print_file() ( # absolute path, levels of includes left; fails if a file could not be read
+  text=$(with_file "$1" head -c "$MAX_CONFIG_BYTES") || { [ $? = 1 ]; exit; }
   make_printable "$1"
   text=$(printf '%s\n' "$text" | awk "$CONFIG_FILTER")
   printf -- '-- file %s\n%s\n' "$printable" "$text"
-  [ "$2" -gt 0 ] || exit 0
   printf '%s\n' "$text" | grep '^include' | while read -r _ pattern _; do
     pattern=${pattern#\"}; pattern=${pattern%\"}
-    case $pattern in /*) directory= ;; *) directory=${1%/*}/ ;; esac
-    for file in "$root$directory"$pattern; do print_file "${file#"$root"}" $(( $2 - 1 )); done
+    case $pattern in /*) directory=$root/ pattern=${pattern#/} ;; *) directory=$root${1%/*}/ ;; esac
+    [ "$2" -gt 0 ] && can_expand "$directory" "$pattern" || exit
+    for file in "$directory"$pattern; do print_file "${file#"$root"}" $(( $2 - 1 )) || exit; done
   done
 )
 
@@ -23,4 +23,5 @@ if [ $# = 0 ]; then
   set -- "$restored"
 fi
 make_absolute "$1"
-print_file "$absolute" 3 | awk "$DROP_UNUSED"
+# A part of the configuration would make the rest look unconfigured, so it is printed whole or not at all.
+files=$(print_file "$absolute" 5) && printf '%s\n' "$files" | awk "$DROP_UNUSED"

@@ -28,7 +28,7 @@ resolve() { # name, then an optional prefix such as `timeout 3`
   # A container chooses its DNS server, so its answers are parsed without privileges.
   if [ "$flow_pid" != 0 ]; then
     find_drop_tool || { echo "a container's names are not resolved: $CANNOT_DROP" >&2; return 125; }
-    choose_drop_command "$NOBODY" "$NOBODY"
+    choose_drop_command "$NOBODY" "$UNUSED_GROUP"
     # shellcheck disable=SC2086 # the command consists of fixed words and numbers
     set -- $drop_command "$@"
   fi

@@ -45,7 +45,7 @@ class Server(Facts):
     loses_netns: bool = False
     """Whether a restart replaces its network namespace, which resets the sysctls in it."""
     not_read: str = ""
-    """Why its configuration was not read, if the host does not allow that or cannot do it safely; otherwise empty."""
+    """Why its configuration files were not read, or not all of them; otherwise empty."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,6 +109,7 @@ ServerConfigs = Mapping[int, Sequence[Statement]]
 
 _NOT_READ_LINE = -1
 """The line number of a statement that says why the configuration was not read."""
+_INCOMPLETE = "configuration files were not all read: one needs privileges, or there are too many"
 _CONFIG_LINE = re.compile(r"^(?:server (\d{1,10})|config (.*?):(\d{1,9}):(.*))(?:\n|\Z)", re.MULTILINE)
 
 
@@ -120,6 +121,8 @@ def split_server_configs(text: str) -> tuple[str, ServerConfigs]:
     for pid, file, line, statement in _CONFIG_LINE.findall(text):
         if pid:
             current = configs[int(pid)] = [Statement("", _NOT_READ_LINE, reason) for reason in reasons]
+        elif (file, statement) == ("", "incomplete"):
+            current.append(Statement("", _NOT_READ_LINE, _INCOMPLETE))
         else:
             current.append(Statement(file, int(line), statement))
     return _CONFIG_LINE.sub("", text), configs

@@ -11,13 +11,14 @@ function reduce(text,   head) {
   if (head == "") return substr(matched(text, " backlog=-?[0-9]+"), 2) # nginx's directive may continue on this line
   return substr(head, 1, 200) matched(text, " backlog[ =]+-?[0-9]+") matched(text, " maxconn +[0-9]+")
 }
+FNR == 1 { file = FILENAME; gsub(/[\001-\037\177]/, "?", file) }
 /^[ \t]*;/ { next }
 {
   sub(/#.*/, ""); gsub(/[\t\r"']/, " ")
   count = split($0, statement, /[;}{]/)
   for (i = 1; i <= count; i++) {
     text = statement[i]; sub(/^ +/, "", text); sub(/ +$/, "", text)
-    if (sub(/^include[ =]+/, "", text)) print "include " text
-    else if ((text = reduce(text)) != "") print ENVIRON["printable"] ":" NR ":" text
+    if (sub(/^include[ =]+/, "", text)) { if (!included[text]++) print "include " text }
+    else if ((text = reduce(text)) != "") print file ":" FNR ":" text
   }
 }

@@ -1,34 +1,41 @@
 # Runs as a server's user, and prints "FILE:LINE:STATEMENT" for its configuration. The server is never executed.
 #
-# The last line, ":0:files", says that every file was read.
-# shellcheck disable=SC2154 # set by the file functions: arguments, restored, absolute, printable
+# It reads the host's files, which even a server with private mounts shares. The last line, ":0:files", says that
+# every file was read.
+# shellcheck disable=SC2154 # set by the file functions: arguments, restored, absolute
 
 software=$1
-# Even a server with private mounts has the host's configuration files, which are faster to open.
-# shellcheck disable=SC2034 # read by with_file
-view=host
 IFS='
 '
 
-print_file() ( # path, levels of includes left; fails if a file could not be read
-  make_printable "$1"
-  export printable
-  statements=$(with_file "$1" awk "$PICK_STATEMENTS") || { [ $? = 1 ]; exit; }
-  printf '%s\n' "$statements" | grep '^/'
-  set -f
-  for pattern in $(printf '%s\n' "$statements" | sed -n 's/^include //p'); do
-    [ "$2" -gt 0 ] || exit 1
-    case $pattern in /*) directory= ;; *) directory=$include_directory/ ;; esac
-    set +f
-    for file in "$directory"$pattern; do print_file "$file" $(( $2 - 1 )) || exit; done
+print_files() { # levels of includes left, then absolute paths; fails if a file could not be read
+  levels=$1
+  shift
+  for file in "$@"; do
+    shift
+    check_host_file "$file"
+    case $? in 0) set -- "$@" "$file" ;; "$DENIED") return 1 ;; esac
   done
-)
+  [ $# -gt 0 ] || return 0
+  # One process reads a whole level, because a server may have hundreds of files.
+  statements=$(awk "$PICK_STATEMENTS" "$@") || return
+  printf '%s\n' "$statements" | grep '^/'
+  set -f --
+  for pattern in $(printf '%s\n' "$statements" | sed -n 's/^include //p'); do
+    set +f
+    case $pattern in /*) directory= ;; *) directory=$include_directory/ ;; esac
+    [ "$levels" -gt 0 ] && can_expand "$directory" "$pattern" || return
+    # shellcheck disable=SC2086 # the pattern is expanded here
+    set -- "$@" "$directory"$pattern
+  done
+  print_files $(( levels - 1 )) "$@"
+}
 
 print_main_file() { # a file, or a directory of HAProxy's files
   make_absolute "$1"
   include_directory=${absolute%/*}
-  if [ -d "$absolute" ]; then set -- "$absolute"/*.cfg; else set -- "$absolute"; fi
-  for file in "$@"; do print_file "$file" 3 || return; done
+  [ -d "$absolute" ] || { print_files 4 "$absolute"; return; }
+  can_expand "$absolute/" '*.cfg' && print_files 4 "$absolute"/*.cfg
 }
 
 read_arguments

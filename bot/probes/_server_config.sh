@@ -19,5 +19,7 @@ print_server_config() { # pid
   # Each file of a container takes several processes to open, and a server may have hundreds.
   [ "/proc/$master/root" -ef / ] || software=other
   run_as_process "$master" "$READ_SERVER_CONFIG" "$software" |
-    awk -v most="$MAX_STATEMENTS" 'NR <= most { print "config " substr($0, 1, 1000) }'
+    awk -v most="$MAX_STATEMENTS" -v software="$software" '
+      NR <= most { print "config " substr($0, 1, 1000); complete = $0 == ":0:files" }
+      END { if (!complete && software != "other") print "config :0:incomplete" }'
 }

@@ -9,16 +9,35 @@ root=; [ "$view" = host ] || root=/proc/self/fd/6
 with_file() ( # path, command
   make_absolute "$1"
   if [ "$view" != host ]; then shift; with_file_below_root "$absolute" "$@"; exit; fi
-  if [ ! -e "$1" ]; then
-    while [ ! -e "${absolute:-/}" ]; do absolute=${absolute%/*}; done
-    [ ! -d "$absolute" ] || [ -x "$absolute" ] || exit "$DENIED"
-  fi
-  [ -f "$1" ] || exit 1
-  [ -r "$1" ] || exit "$DENIED"
+  check_host_file "$1" || exit
   exec <"$1"
   shift
   [ -f /proc/self/fd/0 ] && "$@"
 )
+
+check_host_file() { # path; has the status of with_file, and starts no process for an absolute path
+  if [ ! -e "$1" ]; then
+    make_absolute "$1"
+    while [ ! -e "${absolute:-/}" ]; do
+      [ ! -L "$absolute" ] || return "$DENIED" # its target may be in a directory that this user cannot enter
+      absolute=${absolute%/*}
+    done
+    [ ! -d "$absolute" ] || [ -x "$absolute" ] || return "$DENIED"
+  fi
+  [ -f "$1" ] || return 1
+  [ -r "$1" ] || return "$DENIED"
+}
+
+# The shell skips the directories that it cannot list without a word.
+can_expand() { # literal beginning, pattern; succeeds if the pattern finds every file that it would find for root
+  parents=./$2
+  while case $parents in *[*?[]*) ;; *) false ;; esac; do
+    parents=${parents%/*}
+    for parent in "${1:-/}"$parents; do
+      [ ! -d "$parent" ] || { [ -r "$parent" ] && [ -x "$parent" ]; } || return
+    done
+  done
+}
 
 # Sets $arguments to the command line on standard input, one argument per line. `restore_line_breaks` undoes the escape.
 read_arguments() { arguments=$(head -c 65536 | tr '\n\000' '\001\n'); }

@@ -8,8 +8,12 @@ import re
 
 from bot.core.gate.requests import LIMITS
 from bot.core.visit.scripts import read_script
+from bot.probes._text import IDENTIFY_PROCESS
 
 NOBODY = 65_534
+UNUSED_GROUP = 65_531
+"""Distributions leave this id unassigned. With nobody's own group, any process of nobody could inspect the script, and
+reach a container's files through it."""
 DENIED_STATUS = 13
 MAX_SECONDS = 3
 MAX_KILOBYTES = 262_144
@@ -24,10 +28,11 @@ _FILE_FUNCTIONS = read_script(
     DENIED=DENIED_STATUS,
     OPEN_PINNED=read_script(__name__, "_unprivileged.open_pinned.py.txt"),
 )
-UNPRIVILEGED = read_script(
+UNPRIVILEGED = IDENTIFY_PROCESS + read_script(
     __name__,
     "_unprivileged.run.sh",
     NOBODY=NOBODY,
+    UNUSED_GROUP=UNUSED_GROUP,
     LIMITS_FILE=LIMITS,
     SUPERVISE=_SUPERVISE,
     FILE_FUNCTIONS=_FILE_FUNCTIONS,

@@ -1,17 +1,5 @@
 # Functions that run a script without privileges. docs/contributing/privileges.md describes how to use them.
-
-# shellcheck disable=SC2034 # read by the probes: process_parent
-read_process_ids() { # pid or "self"; sets $process_parent, $process_uid, $process_euid and $process_gid
-  process_parent='' process_uid='' process_euid='' process_gid=''
-  while read -r status_key status_real status_effective _; do
-    case $status_key in
-      PPid:) process_parent=$status_real ;;
-      Uid:) process_uid=$status_real process_euid=$status_effective ;;
-      Gid:) process_gid=$status_real; return 0 ;;
-    esac
-  done <"/proc/$1/status"
-  return 1
-} 2>/dev/null
+# shellcheck disable=SC2154 # set by read_process_ids
 
 choose_drop_command() { # uid, gid; sets $drop_command to the words that make $drop_tool run a command as that user
   case $drop_tool in
@@ -29,7 +17,7 @@ find_drop_tool() { # sets $drop_tool; fails if this host cannot run a script wit
   [ "$process_euid" = 0 ] || { drop_tool=none; return 0; }
   # Each tool is tried, because the setpriv of busybox cannot change the user, and a user namespace may forbid it.
   for drop_tool in /usr/bin/setpriv /bin/setpriv nsenter; do
-    choose_drop_command "$NOBODY" "$NOBODY"
+    choose_drop_command "$NOBODY" "$UNUSED_GROUP"
     $drop_command true 2>/dev/null && return
   done
   drop_tool=
@@ -60,7 +48,7 @@ run_as() ( # uid, gid, "host" or "process" (the root directory is descriptor 6),
 ) 2>/dev/null
 
 run_as_nobody() ( # script, its arguments
-  cd / && run_as "$NOBODY" "$NOBODY" host "$@" 6>&-
+  cd / && run_as "$NOBODY" "$UNUSED_GROUP" host "$@" 6>&-
 )
 
 sees_host_files() { # pid, or 0 for the host
@@ -73,17 +61,16 @@ run_as_process() ( # pid, script, its arguments
   shift
   read_process_ids "$pid" || exit 125
   user=$process_uid group=$process_gid
-  # Anybody can start a setuid program such as sudo, under a name and with arguments of their choice.
-  if [ "$user" = 0 ] && { [ ! -f "$process/exe" ] || [ -u "$process/exe" ]; }; then user=$NOBODY group=$NOBODY; fi
+  if [ "$user" = 0 ] && { [ ! -f "$process/exe" ] || is_setuid "$pid"; }; then user=$NOBODY group=$UNUSED_GROUP; fi
   exec <"$process/cmdline"
   cd "$process/cwd" || cd / || exit 125
   if sees_host_files "$pid"; then run_as "$user" "$group" host "$@" 6>&-
   elif [ -d "$process/root/." ]; then
-    [ "$process/root" -ef / ] || user=$NOBODY group=$NOBODY
+    [ "$process/root" -ef / ] || user=$NOBODY group=$UNUSED_GROUP
     run_as "$user" "$group" process "$@" 6<"$process/root/."
   # This login may not inspect the process. Its files are the host's, unless it is in a container.
   elif grep -qE '[0-9a-f]{64}' "$process/cgroup"; then exit 125
-  else run_as "$NOBODY" "$NOBODY" host "$@" 6>&-
+  else run_as "$NOBODY" "$UNUSED_GROUP" host "$@" 6>&-
   fi
 ) 2>/dev/null
 
@@ -97,13 +84,10 @@ run_as_owner() ( # absolute path, script, its further arguments
   # The owner of a directory can replace its entries, and so chooses which file is read.
   user=${of_directory%%:*}
   [ "$user" != 0 ] || user=${of_entry%%:*}
-  if [ "$user" = 0 ]; then
-    # Root reads only a regular file that nobody else can replace, and that no symlink led to.
-    case "$of_directory $of_entry" in
-      0:d????-??-?\ 0:-*) [ "$(readlink -n /proc/self/cwd; echo .)" = "$directory." ] || user=$NOBODY ;;
-      *) user=$NOBODY ;;
-    esac
-  fi
+  # Root reads only a regular file that nobody else can replace.
+  case "$user $of_directory $of_entry" in '0 0:d'????-??-?' 0:-'*) ;; '0 '*) user=$NOBODY ;; esac
+  # A symlink in the path would let its author choose the user.
+  [ "$(readlink -n /proc/self/cwd; echo .)" = "$directory." ] || user=$NOBODY
   # The file's group would be a privilege that its owner may not have.
-  run_as "$user" "$NOBODY" host "$script" "$entry" "$@" 6>&- </dev/null
+  run_as "$user" "$UNUSED_GROUP" host "$script" "$entry" "$@" 6>&- </dev/null
 ) 2>/dev/null

@@ -9,7 +9,7 @@ case $how in
       -p ActiveEnterTimestampMonotonic -p CanReload -p Listen -p Backlog -p Triggers -p Accept \
       -p Type -p KillMode -p RefuseManualStart -p RefuseManualStop || echo unread
     echo; echo ---
-    grep -sHE '^(0:|[0-9]+:name=systemd):.*\.service' /proc/[0-9]*/cgroup ;;
+    grep -sHE '^(0:|[0-9]+:name=systemd):.*\.service' /proc/[0-9]*/cgroup | grep -v ':/user\.slice/' ;;
   sysv | openrc)
     services=$(list_pid_files)
     if [ -n "$services" ]; then printf '%s\n---\n' "$services"; list_processes; else echo ---; fi ;;

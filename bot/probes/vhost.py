@@ -64,7 +64,7 @@ SCRIPT = (
     + LIST_DESCRIPTORS
     + require_tools("grep", "awk", "ls")
     + MODULE_STATE
-    + read_script(__name__, "vhost.read_machines.sh")
+    + read_script(__name__, "vhost.read_machines.sh", PICK_OPTIONS=read_script(__name__, "vhost.pick_options.awk"))
 )
 
 _TAPS = frozenset({"tap", "bridge"})

@@ -19,11 +19,7 @@ if [ -e /dev/vhost-net ]; then echo device; else echo "module $(module_state vho
 for pid in $PLAN; do
   case " $NETNS_CLOSED " in *" $pid "*) echo "closed $pid"; continue ;; esac
   echo "machine $pid"
-  # the rest of a command line may hold secrets
-  tr '\000' '\n' <"/proc/$pid/cmdline" | awk '
-    wanted { print last, substr($0, 1, 400) }
-    { last = $0; wanted = last ~ /^-(-?netdev|-?net|-?nic|-?device|-?name)$/ }' |
-    grep -E '^--?(name|nic|net|netdev) |virtio-net|netdev'
+  tr '\n\000' '?\n' <"/proc/$pid/cmdline" | awk "$PICK_OPTIONS"
 done
 # shellcheck disable=SC2086 # split into words on purpose
 list_descriptors $fds | awk '

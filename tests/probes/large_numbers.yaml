@@ -51,8 +51,8 @@
 - {program: '" files dns"', input: "hosts: <N> dns", output: dns}
 - {program: '/^Name:/', input: "::1 STREAM h<N>", output: "name ::1"}
 - {program: '$0 ~ names', vars: {names: ^--backlog$}, input: "server\n--backlog\n<N>", output: <N>}
-- {program: 'function reduce(text,   head)', env: {printable: /a}, input: "listen 80 backlog=<N>;", output: "/a:1:listen 80 backlog=<N>"}
-- {program: 'print "config "', vars: {most: 9}, input: "/a:1:backlog <N>", output: "config /a:1:backlog <N>"}
+- {program: 'function reduce(text,   head)', input: "listen 80 backlog=<N>;", output: "input:1:listen 80 backlog=<N>"}
+- {program: 'print "config "', vars: {most: 9, software: other}, input: "/a:1:backlog <N>", output: "config /a:1:backlog <N>"}
 - {program: 'print "process"', input: "nginx: master process nginx -c /<N>", output: "-c\n/<N>"}
 - {program: 'print "-- file " pid', vars: {pid: 7}, input: "-- file /a\npriority <N>", output: "-- file 7 /a\npriority <N>"}
 - {program: 'forward-addr:|forwarders', input: "nameserver <N>", output: "\n<N>"}
@@ -179,7 +179,7 @@
 - {program: 'listing = 1', input: "1: a b <N> 2 0 <N>\n-\n7 3 socket:[<N>]\n7 4 socket:[<N+1>]", output: holds 7 <N>}
 - {program: function centiseconds, env: {PLAN: unix-watch <N> 0, NEXT_SAMPLE: 0}, input: "", output: ""}
 - {program: 'print inode, owner[inode] }', vars: {inodes: <N>}, input: *descriptors, output: <N> 7}
-- {program: '-?netdev', input: "-netdev\ntap,sndbuf=<N>", output: "-netdev tap,sndbuf=<N>"}
+- {program: 'option ~ /^--?(name', input: "-netdev\ntap,id=n<N>,cookie=s3cret\n-device\n{\"driver\":\"virtio-net\",\"x\":1}", output: "-netdev tap,id=n<N>\n-device {\"driver\":\"virtio-net\"}"}
 - {program: /dev/vhost-net, input: 7 <N> /dev/vhost-net, output: opened 7 1}
 - {program: 'row = row " " $1', env: {row: name a b}, input: "10.0.0.1 STREAM <N>", output: name a b 10.0.0.1}
 - {program: '!n++ { print $2 }', vars: {to: 10.0.0.1}, input: "10.0.0.1 db<N>", output: db<N>}

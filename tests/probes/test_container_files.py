@@ -139,3 +139,13 @@ def test_the_configuration_of_an_ipvs_owner_comes_from_its_container_only(
     script = f"nsenter() {{ :; }}; tables=$container SAMPLE=1\n{functions}{_READ_SETTINGS}"
     (done,) = run_beside(root, [script], program=program)
     assert bool(re.search(rf"^(owner|excluded) \d+ {line}$", done.stdout, re.MULTILINE)) is inside
+
+
+@pytest.mark.parametrize("closed", ["conf.d", "conf.d/own.conf"])
+def test_a_configuration_with_an_unreadable_include_is_not_printed_in_part(closed: str, tmp_path: Path) -> None:
+    files = {"main.conf": "vrrp_instance MAIN {\n}\ninclude conf.d/*.conf\n", "conf.d/own.conf": VIRTUAL_SERVER}
+    root = write_files(tmp_path / "root", files)
+    script = f"{UNPRIVILEGED}{define_readers(FILTER, 100_000)}print_running_configuration $container"
+    scripts = [script, f"chmod 700 {root}/{closed}\n{script}"]
+    whole, partial = run_beside(root, scripts, program=["keepalived", "-f", "/main.conf"])
+    assert ("virtual_server" in whole.stdout, partial.stdout) == (True, "")

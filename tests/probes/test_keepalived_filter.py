@@ -65,4 +65,4 @@ def test_the_filter_keeps_the_routers_and_nothing_else(awk: str, tmp_path: Path)
     assert (router.interface, router.priority, router.vrid, router.interval) == ("eth0", 150, 51, 0.5)
     assert (router.addresses, router.peers) == (["10.0.0.9", "10.0.1.9", "fd00::9"], ["10.0.0.2"])
     assert (router.tracked, router.preempt) == (["check"], False)
-    assert send("root:$y$j9T$s3cret:19700:0:99999:7:::\n-----BEGIN KEY-----\nb3BlbnNzaC1rZXk\ntoken: s3cret\n") == "\n"
+    assert send("root:$y$j9T$s3cret:19700:0:99999:7:::\n-----BEGIN KEY-----\nb3BlbnNzaC1rZXk\ntoken: s3cret\n") == ""

@@ -16,6 +16,7 @@ from bot.probes._server import (
     describe_server,
     split_server_configs,
 )
+from tests.probes.container import write_files
 
 NAMED = "import sys; open('/proc/self/comm', 'w').write(sys.argv[1]); print(flush=True); sys.stdin.read()"
 SHELLS = [shell for shell in (["dash"], ["bash"], ["busybox", "sh"]) if shutil.which(shell[0])]
@@ -124,3 +125,20 @@ def test_the_owner_can_turn_the_read_off(tmp_path: Path, monkeypatch: pytest.Mon
     monkeypatch.setenv("NETDIAG_LIMITS", str(tmp_path / "limits"))
     server = describe(read_config(tmp_path, "gunicorn", "--backlog=77"), "gunicorn")
     assert (server.backlog, "`deny configuration`" in server.not_read) == (None, True)
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="needs root to start a process of another user")
+@pytest.mark.parametrize("include", ["home/app/site.conf", "link.conf", "home/app/*.conf", "home/*/site.conf"])
+def test_an_include_in_a_closed_directory_leaves_the_backlog_unknown(public_path: Path, include: str) -> None:
+    files = {"home/app/site.conf": "listen 80 backlog=64;", "link.conf": "-> home/app/site.conf"}
+    write_files(public_path, files | {"main.conf": f"listen 80; include {include};"})
+    assert describe(read_config(public_path, "nginx", "-c", "main.conf", user=4242), "nginx").backlog == 64
+    (public_path / "home/app").chmod(0o700)
+    server = describe(read_config(public_path, "nginx", "-c", "main.conf", user=4242), "nginx")
+    assert (server.backlog, "not all read" in server.not_read) == (None, True)
+
+
+def test_hundreds_of_sites_with_shared_includes_are_read(tmp_path: Path) -> None:
+    sites = {f"sites/{port}": f"listen {port} backlog={port};\ninclude common;\n" for port in range(1, 500)}
+    write_files(tmp_path, sites | {"main.conf": "include sites/*;", "common": ""})
+    assert describe(read_config(tmp_path, "nginx", "-c", "main.conf"), "nginx").backlog == 80

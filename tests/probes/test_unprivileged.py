@@ -13,7 +13,15 @@ import pytest
 
 from bot.core.visit.probe import Reading
 from bot.core.visit.probe_rules import find_host_change
-from bot.probes._unprivileged import CANNOT_DROP, DENIED_STATUS, MAX_BYTES, NOBODY, UNPRIVILEGED, split_not_read
+from bot.probes._unprivileged import (
+    CANNOT_DROP,
+    DENIED_STATUS,
+    MAX_BYTES,
+    NOBODY,
+    UNPRIVILEGED,
+    UNUSED_GROUP,
+    split_not_read,
+)
 from tests.probes.container import SYSTEM_PATH, install_busybox, needs_container
 
 pytestmark = needs_container
@@ -133,12 +141,13 @@ def test_only_regular_files_that_the_user_may_read_are_opened(run: Run, start, p
 def test_a_listed_file_is_read_as_whoever_controls_it(run: Run, public_path: Path, directory, file_owner, reader):
     file = create(create(public_path / "-a b\n", *directory) / "-c\n*", file_owner, 0o644, "text")
     done = run(f'run_as_owner "$1" {IDS}; run_as_owner "$1" \'with_file "$1" cat\'', file)
-    assert done.stdout == f"{reader} {NOBODY}\ntext"
+    assert done.stdout == f"{reader} {UNUSED_GROUP}\ntext"
 
 
-@pytest.mark.parametrize("path", ["link", "linked-directory/private", "real"])
-def test_root_follows_no_symlink_and_lists_no_directory(run: Run, public_path: Path, path: str) -> None:
+@pytest.mark.parametrize("path", ["link", "linked-directory/private", "linked-directory/other", "real"])
+def test_a_symlink_or_a_directory_of_root_is_read_as_nobody(run: Run, public_path: Path, path: str) -> None:
     create(create(public_path / "real", 0, 0o755) / "private", 0, 0o600, "secret")
+    create(public_path / "real/other", OTHER, 0o600, "secret")
     (public_path / "link").symlink_to("real/private")
     (public_path / "linked-directory").symlink_to("real")
     assert run("run_as_owner $1 'id -u'", public_path / path).stdout == f"{NOBODY}\n"
@@ -172,3 +181,18 @@ def test_the_guides_example_reads_only_what_the_process_may_read(start, public_p
     workers = probe.parse([Reading(subprocess.check_output(["sh", "-c", probe.script], text=True))], {}).workers
     assert (workers.get(pids[USER]), workers.get(pids[0])) == (8, None)
     assert not find_host_change(probe.script)
+
+
+def test_the_script_and_other_processes_of_nobody_cannot_inspect_each_other(run: Run, start) -> None:
+    """The kernel's check is symmetric, and the script is too short-lived to be the target."""
+    as_nobody = f"nsenter -S {NOBODY} -G {NOBODY}"
+    inspect = f"readlink /proc/{start(*as_nobody.split(), 'cat')}/cwd"
+    assert [run(script).stdout for script in (f"{as_nobody} {inspect}", f"run_as_nobody '{inspect}'")] == ["/\n", ""]
+
+
+def test_only_a_privileged_process_counts_as_a_network_daemon(run: Run, start, public_path: Path) -> None:
+    setuid = Path(shutil.copy("/bin/cat", public_path / "kube-proxy"))
+    setuid.chmod(0o4755)
+    capable = [*AS_USER, "--inh-caps=+net_admin", "--ambient-caps=+net_admin"]
+    pids = [start("cat"), start(*capable, "cat"), start(*AS_USER, "cat"), start(setuid), start("unshare", "-n", "cat")]
+    assert [run(f"may_manage_network {pid} self").returncode == 0 for pid in pids] == [True, True, False, False, False]

@@ -1,16 +1,5 @@
 # Defines print_owners, which prints the programs that manage each IPVS table, and their configuration.
-# shellcheck disable=SC2154 # set by other parts of the program: tables, process_parent, process_uid
-
-# Any process can take the name of such a program, so it only counts if it could change the table.
-may_manage() { # pid, pid of the namespace's first process
-  # Processes in one namespace share its /proc/PID/net files, and comparing those needs no privileges.
-  [ "/proc/$1/net/dev" -ef "/proc/$2/net/dev" ] && read_process_ids "$2" || return
-  namespace_uid=$process_uid
-  read_process_ids "$1" || return
-  case $process_uid in 0 | "$namespace_uid") return 0 ;; esac
-  # Bit 12 of CapEff is CAP_NET_ADMIN.
-  [ "/proc/$1/ns/user" -ef /proc/self/ns/user ] && grep -qE '^CapEff:.*[13579bdf]...$' "/proc/$1/status"
-}
+# shellcheck disable=SC2154 # set by other parts of the program: tables, process_parent
 
 number_lines() { # table, pid; its input is keepalived's configuration
   awk -v of="$1 $2" '
@@ -44,7 +33,7 @@ print_owners() {
     while [ $owners -lt 40 ] && IFS=: read -r file program; do
       pid=${file#/proc/}; pid=${pid%/comm}
       for table in $tables; do
-        may_manage "$pid" "$table" || continue
+        may_manage_network "$pid" "$table" || continue
         owners=$(( owners + 1 ))
         case $program in
           keepalived) print_keepalived "$table" "$pid" ;;

@@ -60,6 +60,16 @@ while [ $# -ge 2 ]; do
 done
 [ "$SAMPLE" = 1 ] || exit 0
 may_read configuration || exit 0
-for pid in $pids; do print_running_configuration "$pid"; done
+# Any user can start slow imitations of keepalived, so the host's own comes first, and the others share a time limit.
+others=
+for pid in $pids; do
+  if may_manage_network "$pid" self; then print_running_configuration "$pid"; else others="$others $pid"; fi
+done
+read -r started _ </proc/uptime
+for pid in $others; do
+  read -r now _ </proc/uptime
+  [ $(( ${now%.*} - ${started%.*} )) -lt "$MAX_READING_SECONDS" ] || break
+  print_running_configuration "$pid"
+done
 [ -n "$pids" ] || print_default_configuration
 :

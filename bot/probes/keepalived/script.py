@@ -14,5 +14,7 @@ SCRIPT = (
     UNPRIVILEGED
     + LIST_DESCRIPTORS
     + define_readers(_FILTER, 200_000)
-    + read_script(__name__, "read_processes.sh", STAT_LINES=STAT_LINES, ADDRESS_ROWS=ADDRESS_ROWS)
+    + read_script(
+        __name__, "read_processes.sh", MAX_READING_SECONDS=4, STAT_LINES=STAT_LINES, ADDRESS_ROWS=ADDRESS_ROWS
+    )
 )

@@ -13,7 +13,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._flow import HEX_ADDRESS
 from bot.probes._sockets import REMOVE_NAMES
-from bot.probes._text import FIND_RULE_SAVERS, LIST_DESCRIPTORS, parse_number
+from bot.probes._text import FIND_RULE_SAVERS, IDENTIFY_PROCESS, LIST_DESCRIPTORS, parse_number
 from bot.probes.kube_proxy.services import EmptyService, LocalEndpoint, parse_services
 
 MAX_ROWS = 5_000
@@ -79,6 +79,7 @@ def _explain_stall(said: Mapping[str, str], ages: Mapping[tuple[bool, str], floa
 
 SCRIPT = (
     FIND_RULE_SAVERS
+    + IDENTIFY_PROCESS
     + LIST_DESCRIPTORS
     + read_script(
         __name__,

@@ -5,7 +5,7 @@ node= proxy= state=
 set -- $PLAN
 while [ $# -ge 2 ]; do
   # A node that runs in a container of this host (kind) has a network namespace of its own.
-  if [ "/proc/$1/net/dev" -ef /proc/self/net/dev ]; then node=yes; [ "$2" = - ] || proxy=$1 state=$2; fi
+  if may_manage_network "$1" self; then node=yes; [ "$2" = - ] || proxy=$1 state=$2; fi
   shift 2
 done
 [ -n "$node" ] || { echo absent; exit 0; }
