@@ -1,5 +1,5 @@
 # Functions that read logs without privileges. They need those of `_unprivileged.run.sh`, and `list_links`.
-# shellcheck disable=SC2016,SC2034 # scripts for another shell; the results are read by the caller
+# shellcheck disable=SC2016,SC2034,SC2154 # scripts for another shell; the results are read by the caller
 
 # run_as_owner does not read root's files through a symlink, and these directories are often moved to another disk.
 find_log_directories() { # sets $system_logs and $docker_logs
@@ -49,6 +49,12 @@ find_written_file() { # pid, descriptor; sets $written_file to the path as that 
   [ "${process_root%?.}" = / ] || written_file=${written_file#"${process_root%?.}"}
 }
 
-read_process_file() { # pid, path, bytes; prints the end of the file, read as that process
-  run_as_process "$1" 'with_file "$1" tail -c "$2"' "$2" "$3"
+# A server that runs as root often logs into a directory of its workers' user, who can replace the file with a symlink.
+read_process_file() { # pid, path, bytes; prints the end of a file that the process writes
+  read_process_ids "$1" || return
+  read_end='with_file "$1" tail -c "$2"'
+  if [ "$process_uid" != 0 ] || [ ! "/proc/$1/root" -ef / ] || is_setuid "$1"; then run_as_process "$1" "$read_end" "$2" "$3"
+  elif [ "/proc/$1/root$2" -ef "$2" ]; then run_as_owner "$2" "$read_end" "$3"
+  else run_beside_process "$NOBODY" "$UNUSED_GROUP" "$1" "$read_end" "$2" "$3"
+  fi
 }

@@ -57,11 +57,16 @@ sees_host_files() { # pid, or 0 for the host
 
 run_as_process() ( # pid, script, its arguments
   case $1 in '' | *[!0-9]*) exit 125 ;; esac
-  process=/proc/$1 pid=$1
-  shift
-  read_process_ids "$pid" || exit 125
-  user=$process_uid group=$process_gid
-  if [ "$user" = 0 ] && { [ ! -f "$process/exe" ] || is_setuid "$pid"; }; then user=$NOBODY group=$UNUSED_GROUP; fi
+  read_process_ids "$1" || exit 125
+  if [ "$process_uid" = 0 ] && { [ ! -f "/proc/$1/exe" ] || is_setuid "$1"; }
+  then run_beside_process "$NOBODY" "$UNUSED_GROUP" "$@"
+  else run_beside_process "$process_uid" "$process_gid" "$@"
+  fi
+)
+
+run_beside_process() ( # uid, gid, pid, script, its arguments; the script gets the process's view of the files
+  user=$1 group=$2 pid=$3 process=/proc/$3
+  shift 3
   exec <"$process/cmdline"
   cd "$process/cwd" || cd / || exit 125
   if sees_host_files "$pid"; then run_as "$user" "$group" host "$@" 6>&-

@@ -4,8 +4,10 @@ NR == 1 { # shows how far back the log goes
   if ($0 == "!") { none = 1; exit }
   print source " " (match($0, /\[ *[0-9]+\.[0-9]+\]/) ? substr($0, RSTART, RLENGTH) : "")
 }
+# A crash report names the program's file. Line breaks in that name make further lines with the same time.
+/segfault at|traps: | trap / && match($0, /\[ *[0-9]+\.[0-9]+\]/) { crash_time = substr($0, RSTART, RLENGTH) }
 # the first line may match too: a cleared or wrapped log can start with any message
-$0 ~ MESSAGE_PATTERN {
+$0 ~ MESSAGE_PATTERN && !(crash_time != "" && index($0, crash_time)) {
   time = "-"; text = substr($0, 1, 600); sub(/^<[0-9]+>/, "", text)
   if (match(text, /\[ *[0-9]+\.[0-9]+\]/)) {
     time = substr(text, RSTART + 1, RLENGTH - 2); sub(/^ +/, "", time)

@@ -82,6 +82,7 @@
 - {program: '(53|domain)', vars: {word: query}, input: "<N> <N> a:1 b:53", output: "query a:1 b:53"}
 - {program: '(group|acceptor|transfer|held)', input: transfer <N> 7, output: /proc/7/stat}
 - {program: '$2 == "waiting" { print pid', input: "acceptor 80 7\ngroup waiting 1 - 80 a <N>", output: "7"}
+- {program: 'RLENGTH >= 64', separator: /, input: "0::/user.slice/<N>", output: ""}
 - {program: 'target !~ unwanted', vars: {wanted: log$, unwanted: access}, input: "l-wx------ 1 0 0 64 Jan 1 00:00 <N> -> /a.log", output: <N>}
 - {program: '$2 == "half-open"', input: group half-open 1 a 80 b <N>, output: a b}
 - {program: 'print hop }', input: a via b table <N>, output: b}

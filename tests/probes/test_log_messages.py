@@ -170,6 +170,11 @@ def test_a_reduced_kernel_message_has_the_values_of_the_whole_line(awk: str) -> 
     assert list_values(reduced) == list_values(KERNEL_LINES)
 
 
+def test_the_name_of_a_crashed_program_s_file_cannot_pose_as_a_kernel_message(awk: str) -> None:
+    lines = ("a[7]: segfault at 0 ip 0 sp 0 error 4 in a", "nf_conntrack: table full, dropping packet", "[400000+1000]")
+    assert read_kernel_log(awk, lines) == "dmesg [ 1.5]\n"
+
+
 def test_the_name_of_a_process_cannot_pose_as_a_kernel_message(awk: str) -> None:
     lines = (
         "hw csum failure[7]: segfault at 0 ip 0 sp 0 error 4",

@@ -100,6 +100,39 @@ def test_a_server_s_log_is_found_by_its_descriptor(host: LogHost) -> None:
     assert re.fullmatch(r"says \d+ connect ... refused \(10.0.0.2:80\)\n", host.run(setup, OWN))
 
 
+@pytest.mark.parametrize(("owner", "is_read"), [(4242, True), (0, False)])
+def test_a_root_server_s_log_in_a_user_s_directory_is_read_as_that_user(
+    host: LogHost, owner: int, is_read: bool
+) -> None:
+    """Debian's nginx logs into files of www-data. That user could also put a link to a file of root there."""
+    setup = f"""
+        write_log {owner} /srv/app/error.log; chown 4242 /srv/app
+        start_process 0 nginx "log = open('/srv/app/error.log', 'a')" """
+    assert ("too many connections" in host.run(setup, OWN)) == is_read
+
+
+@pytest.mark.parametrize(
+    ("cgroup", "is_read"),
+    [
+        (f"/system.slice/docker-{CONTAINER}.scope", True),
+        (f"/docker/{CONTAINER}/child", True),
+        (f"/user.slice/user-4242.slice/user@4242.service/{CONTAINER}", False),
+        (f"/system.slice/jobs.service/{CONTAINER}", False),
+        (f"/docker/{'cd' * 32}/{CONTAINER}", False),
+    ],
+)
+def test_a_process_cannot_choose_whose_container_log_is_read(host: LogHost, cgroup: str, is_read: bool) -> None:
+    setup = f"""
+        write_log 0 /var/lib/docker/containers/{CONTAINER}/{CONTAINER}-json.log; start_process 4242 shop pass
+        echo 0::{cgroup} >/run/cgroup; mount --bind /run/cgroup /proc/$pid/cgroup"""
+    assert ("too many connections" in host.run(setup, OWN)) == is_read
+
+
+def test_a_user_s_audit_directory_is_skipped(host: LogHost) -> None:
+    setup = "for name in audit/a a; do write_log 4242 /var/log/app/$name.log; done; chown 4242 /var/log/app"
+    assert list_logs(host.run(setup, RECENT)) == ["/var/log/app/a.log"]
+
+
 def test_a_server_s_lines_are_found_in_syslog(host: LogHost) -> None:
     setup = """
         write_log 0 /var/log/haproxy.log 'lb haproxy[7]: proxy db has no server available!'

@@ -5,7 +5,8 @@
 cd "$1" || exit
 left=$MAX_LOGS file=
 # A path can contain line breaks, but not two slashes in a row.
-find . -maxdepth 3 -type f \( -name '*log' -o -name messages \) -mmin "$2" -exec printf '%s//\n' {} + |
+find . -maxdepth 3 -type d -name audit -prune -o \
+  -type f \( -name '*log' -o -name messages \) -mmin "$2" -exec printf '%s//\n' {} + |
   while [ "$left" -gt 0 ] && IFS= read -r part; do
     case $part in
       *//) file=$file${part%//} ;;

@@ -12,8 +12,9 @@ list_own_journal() { # pid
   done
 }
 list_own_files() { # pid
-  run_as_process "$1" 'read -r name <"/proc/$1/comm" && with_file "/var/log/${name##*/}.log" tail -c 200000' "$1"
-  status=$?
+  status=0
+  read -r name <"/proc/$1/comm"
+  case $name in '' | *[!A-Za-z0-9_.-]*) ;; *) read_process_file "$1" "$system_logs/$name.log" 200000; status=$? ;; esac
   for descriptor in $(list_written_files "$1" 'log$' access); do
     [ "$status" != 137 ] || return 0 # a user who made one read run out of time could do so with each
     echo
@@ -22,7 +23,12 @@ list_own_files() { # pid
   done
 }
 list_container_log() { # pid
-  container=$(grep -oE '[0-9a-f]{64}' "/proc/$1/cgroup" | tail -n 1)
+  # Below a user's, service's or container's cgroup, a process can choose names, such as the id of another container.
+  container=$(awk -F/ '{
+    for (i = 2; i <= NF; i++) {
+      if (match($i, /[0-9a-f]+([.]scope)?$/) && RLENGTH >= 64) { print substr($i, RSTART, 64); exit }
+      if ($i ~ /^(user|lxc)|[.](service|scope)$/ && $i !~ /^(containerd|docker|crio|kubelet|k3s|rke2)[a-z-]*[.]service$/) next
+    } }' "/proc/$1/cgroup")
   [ -n "$container" ] || return 0
   read_log_file "$docker_logs/$container/$container-json.log" 200000 5000
   for link in "$system_logs"/containers/*-"$container".log; do

@@ -8,7 +8,18 @@ from collections.abc import Mapping, Sequence
 from typing import TypeVar
 
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import DENIED, Cost, JoinedFacts, NoEvidence, PartialFacts, Probe, Reading, Sampling, Scope
+from bot.core.visit.probe import (
+    DENIED,
+    Cost,
+    JoinedFacts,
+    NoEvidence,
+    ParseError,
+    PartialFacts,
+    Probe,
+    Reading,
+    Sampling,
+    Scope,
+)
 from bot.core.visit.units import ClockTicks, Seconds, Share
 from bot.probes._cgroup import parse_cgroup
 from bot.probes._text import InNamespace, measure_seconds, parse_number, parse_start_time, require_evidence
@@ -141,7 +152,13 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedFacts:
     found: list[VrrpInstance] = []
     for pid in sorted(daemons) or [0]:
         router_pid = _find_vrrp_process(pid, first, parents) if pid else 0
-        written = parse_routers(first.files.get(pid, {}), first.main.get(pid, ""))
+        try:
+            written = parse_routers(first.files.get(pid, {}), first.main.get(pid, ""))
+        except ParseError as error:
+            if len(daemons) <= 1:
+                raise
+            unread[pid] = f"the configuration of keepalived[{pid}] cannot be parsed: {error}"
+            continue
         found += [_build_instance(router, router_pid, first, last, seen) for router in written]
     return KeepalivedFacts(
         running=bool(first.stats),
@@ -224,7 +241,8 @@ def _build_instance(
         waited_since_start=round(last.waits[pid] / 1e9, 3) if same and pid in last.waits else None,
         slices_since_start=last.runs.get(pid) if same else None,
         stopped=_is_stopped(first, pid) and _is_stopped(last, pid),
-        throttled=max(0, last.throttled - first.throttled),
+        throttled=_compute_increase(first.throttled_by_pid, last.throttled_by_pid, pid)
+        or max(0, last.throttled - first.throttled),
         realtime_denied=pid in last.no_realtime,
         config=sanitize_text(first.main.get(pid, "keepalived.conf"), 200),
         uid=first.uids.get(pid, 0),
@@ -245,7 +263,7 @@ def _compute_increase(before: Mapping[K, int], after: Mapping[K, int], key: K) -
 
 
 def _is_stopped(look: KeepalivedReading, pid: int) -> bool:
-    return look.frozen or look.stats.get(pid, ("", ["S"]))[1][0] in ("T", "t")
+    return look.frozen or pid in look.frozen_pids or look.stats.get(pid, ("", ["S"]))[1][0] in ("T", "t")
 
 
 _STEAL = 7

@@ -20,11 +20,9 @@ READ_CGROUPS='
       *,cpu,* | *,freezer,*) group=/sys/fs/cgroup/$controllers$path ;;
       *) continue ;;
     esac
-    pid=${file#/proc/}
-    ! with_file "$group/cpu.rt_runtime_us" grep -qx 0 || echo "no-realtime ${pid%/cgroup}"
-    case $visited in *"<$group>"*) continue ;; esac # parent and child share a cgroup; read it once
-    visited="$visited<$group>"
-    for name in cpu.stat cgroup.events freezer.state; do with_file "$group/$name" cat; done
+    pid=${file#/proc/}; pid=${pid%/cgroup}
+    ! with_file "$group/cpu.rt_runtime_us" grep -qx 0 || echo "no-realtime $pid"
+    for name in cpu.stat cgroup.events freezer.state; do with_file "$group/$name" sed "s/\$/ $pid/"; done
   done'
 echo "-- process"
 [ -z "$pids" ] || grep -sHE "$STAT_LINES"'|^[0-9]+ |^(non)?voluntary_ctxt|^Uid:|^[0-9]*:' $files
@@ -33,7 +31,8 @@ echo "-- net"
 echo "-- host"
 grep -shE '^(cpu|some) ' /proc/stat /proc/pressure/cpu
 if [ -n "$pids" ] && may_read files; then
-  grep -sH '' $groups | run_as_nobody "$READ_CGROUPS" | grep -xE '(nr_throttled|no-realtime) [0-9]{1,19}|frozen 1|FROZEN'
+  grep -sH '' $groups | run_as_nobody "$READ_CGROUPS" |
+    grep -xE '(nr_throttled [0-9]{1,19}|no-realtime|frozen 1|FROZEN) [0-9]{1,10}'
 fi
 echo "-- links"
 spaces=
@@ -60,16 +59,20 @@ while [ $# -ge 2 ]; do
 done
 [ "$SAMPLE" = 1 ] || exit 0
 may_read configuration || exit 0
-# Any user can start slow imitations of keepalived, so the host's own comes first, and the others share a time limit.
+# Any user can start slow imitations of keepalived, so the host's own comes first, and the others share limits.
 others=
 for pid in $pids; do
   if may_manage_network "$pid" self; then print_running_configuration "$pid"; else others="$others $pid"; fi
 done
 read -r started _ </proc/uptime
+bytes_left=$MAX_OTHER_BYTES
 for pid in $others; do
   read -r now _ </proc/uptime
   [ $(( ${now%.*} - ${started%.*} )) -lt "$MAX_READING_SECONDS" ] || break
-  print_running_configuration "$pid"
+  configuration=$(print_running_configuration "$pid")
+  [ -n "$configuration" ] && [ ${#configuration} -le "$bytes_left" ] || continue
+  printf '%s\n' "$configuration"
+  bytes_left=$(( bytes_left - ${#configuration} ))
 done
 [ -n "$pids" ] || print_default_configuration
 :

@@ -61,16 +61,19 @@ class KeepalivedReading:
     pressure: int = 0
     throttled: int = 0
     frozen: bool = False
+    """Like `throttled`, this is for all processes. Only the probes of earlier releases do not name the process."""
     files: dict[int, dict[str, str]] = field(default_factory=dict)
     main: dict[int, str] = field(default_factory=dict)
     no_realtime: set[int] = field(default_factory=set)
     """Processes whose cgroup has no real-time budget."""
     groups_joined6: dict[int, set[str]] = field(default_factory=dict)
     uids: dict[int, int] = field(default_factory=dict)
+    throttled_by_pid: dict[int, int] = field(default_factory=dict)
+    frozen_pids: set[int] = field(default_factory=set)
 
 
 _UID = re.compile(r"Uid:\s+([0-9]{1,10})")
-_HEAD = re.compile(r"-- (process|net|host|links|addresses|file)(?: (\d{1,20}|self))?(?: (/.{1,300}))?")
+_HEAD = re.compile(r"-- (process|net|host|links|addresses|file)(?: (\d{1,20}|self))?(?: (/.*))?")
 
 
 def parse_reading(text: str) -> KeepalivedReading:
@@ -168,6 +171,10 @@ def _parse_host_state(look: KeepalivedReading, lines: Sequence[str]) -> None:
                 look.throttled += parse_number(count)
             case ["frozen", "1"] | ["FROZEN"]:
                 look.frozen = True
+            case ["nr_throttled", count, pid]:
+                look.throttled_by_pid[parse_number(pid)] = parse_number(count)
+            case ["frozen", "1", pid] | ["FROZEN", pid]:
+                look.frozen_pids.add(parse_number(pid))
             case ["no-realtime", *pids]:
                 look.no_realtime.update(map(parse_number, pids))
 

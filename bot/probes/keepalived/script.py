@@ -15,6 +15,11 @@ SCRIPT = (
     + LIST_DESCRIPTORS
     + define_readers(_FILTER, 200_000)
     + read_script(
-        __name__, "read_processes.sh", MAX_READING_SECONDS=4, STAT_LINES=STAT_LINES, ADDRESS_ROWS=ADDRESS_ROWS
+        __name__,
+        "read_processes.sh",
+        MAX_READING_SECONDS=4,
+        MAX_OTHER_BYTES=200_000,
+        STAT_LINES=STAT_LINES,
+        ADDRESS_ROWS=ADDRESS_ROWS,
     )
 )

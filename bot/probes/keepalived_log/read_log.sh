@@ -56,10 +56,12 @@ find_log_directories
 date '+now %s %z'
 read_centiseconds
 deadline=$(( centiseconds + 300 )) has_events='' needs_shared_log='' others=''
-# Users and containers can start any number of processes with this name, so the host's own come first.
+# Users and containers can start any number of processes with this name, so root's come first, the host's own at once.
 for pid in $PLAN; do
   read_process_ids "$pid" || continue
-  if [ "$process_uid" = 0 ] && sees_host_files "$pid"; then print_console "$pid" 2000 || needs_shared_log=yes
+  if [ "$process_uid" = 0 ] && sees_host_files "$pid" && ! is_setuid "$pid"
+  then print_console "$pid" 2000 || needs_shared_log=yes
+  elif [ "$process_uid" = 0 ] && ! is_setuid "$pid"; then others="$pid $others"
   else others="$others $pid"
   fi
 done
