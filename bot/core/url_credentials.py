@@ -5,6 +5,7 @@ errors, in `sanitize_text`, in the log and in the terminal. Where a URL is ambig
 """
 
 import re
+from urllib.parse import quote
 
 HIDDEN = "***"
 MAX_CREDENTIALS = 1_024
@@ -18,7 +19,7 @@ _LOGIN = re.compile(
     (?P<scheme>\b[a-z][\w+.-]{{0,31}})://
     (?P<login>
         [^\s/:\[]{_LIMIT}+ :(?!//) (?:{_NO_OTHER_URL}\S){_LIMIT}
-      | [^\s/:\[]{_LIMIT}+ :(?!//) (?![0-9]{{1,5}}\b) (?:{_NO_OTHER_URL}[^\n@]){_LIMIT} (?<!\s)  # not a port
+      | [^\s/:\[]{_LIMIT}+ :(?!//|\s) (?![0-9]{{1,5}}\b) (?:{_NO_OTHER_URL}[^\n@]){_LIMIT} (?<!\s)  # not a port
       | [^\s/]{_LIMIT}
     )@
     """,
@@ -32,7 +33,9 @@ _NAMES_AN_ACCOUNT = re.compile(r"postgres|ssh", re.IGNORECASE)
 
 # An unescaped "&" may be part of a password, so the rest of the query is hidden too.
 _SECRET_PARAMETER = re.compile(
-    r"([?&][\w.-]{0,32}(?:password|passwd|pwd|secret|token|ticket|key|signature|sig)=)\S*[^\s'\"),;:]", re.IGNORECASE
+    rf"(\?(?:[^\s?]{_LIMIT}?&)??[\w.-]{{0,32}}(?:password|passwd|pwd|secret|token|ticket|key|signature|sig)=)"
+    r"\S*[^\s'\"),;:]",
+    re.IGNORECASE,
 )
 _SLACK_WEBHOOK = re.compile(r"(://hooks\.slack(?:-gov)?\.com/\w+/)[\w/-]+")
 _AUTHORIZATION = re.compile(r"(authorization['\"]?[:,=] ?b?['\"]?(?:basic|bearer|token) )[^\s'\"]+", re.IGNORECASE)
@@ -52,6 +55,19 @@ def hide_credentials(text: str) -> str:
         text = _AUTHORIZATION.sub(rf"\1{HIDDEN}", text)
         text = _BASIC_AUTH.sub(rf"\1{HIDDEN}", text)
     return text
+
+
+def normalize_proxy_url(url: str) -> str:
+    """A proxy's URL with a scheme and a percent-encoded login.
+
+    A library that cannot parse the URL quotes it, or a part of it, in a form that `hide_credentials` cannot recognize.
+    """
+    scheme = re.match(r"[a-z][\w+.-]*://", url, re.IGNORECASE)
+    login, at, address = url[scheme.end() if scheme else 0 :].rpartition("@")
+    if not at:
+        return url
+    encoded = ":".join(quote(part, safe="%", errors="surrogateescape") for part in login.split(":", 1))
+    return f"{scheme[0] if scheme else 'http://'}{encoded}@{address}"
 
 
 def _hide_login(found: re.Match[str]) -> str:

@@ -106,7 +106,15 @@ async def test_a_running_bot_hides_the_password(tmp_path: Path, proxy: Proxy, un
 
 
 @pytest.mark.parametrize(
-    "start", [f"http://user:{SECRET}", f"http://{SECRET}", f"http://user:{SECRET}/#{SECRET}", f"user:{SECRET}"]
+    "start",
+    [
+        f"http://user:{SECRET}",
+        f"http://{SECRET}",
+        f"http://user:{SECRET}/#{SECRET}",
+        f"user:{SECRET}",
+        f"bob@example.com:{SECRET}",
+        f"http://user:{SECRET}&key=x",
+    ],
 )
 async def test_doctor_hides_the_password(tmp_path: Path, proxy: Proxy, start: str) -> None:
     shown = await run_netdiag(tmp_path, f"{start}@{proxy.address}", "doctor", "--format", "json")

@@ -45,6 +45,7 @@ def test_credentials_are_hidden(text: str, expected: str) -> None:
         "ssh://git@example.com/packs.git and git@example.com:acme/packs.git",
         "0::/user.slice/user@1000.service",
         "nginx:1.27@sha256:12ab34",
+        "cannot reach https://k8s.local: restart getty@tty1.service",
         "ssh -J admin@bastion:22",
     ],
 )

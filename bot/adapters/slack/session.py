@@ -21,6 +21,7 @@ from slack_sdk.webhook.async_client import AsyncWebhookClient
 from bot.adapters.slack.errors import CALL_ERRORS, TOKEN_REFUSED, error_code, is_outage, read_retry_after
 from bot.adapters.slack.outbound.call_queue import CallQueue, Urgency
 from bot.core.errors import ConfigError, Unavailable
+from bot.core.url_credentials import normalize_proxy_url
 from bot.engine.comeback import Pauses
 from bot.engine.lease import confirm_work
 
@@ -103,8 +104,9 @@ def clean_environment(base_url: str) -> Iterator[None]:
     Each client of the SDK reads the proxy variables and ignores NO_PROXY, so a loopback API would be called through the
     proxy. Bolt switches to OAuth when it finds a client id and secret.
     """
-    names = BOLT_VARIABLES + (PROXY_VARIABLES if is_loopback(base_url) else ())
-    kept = {name: os.environ.pop(name) for name in names if name in os.environ}
+    kept = {name: os.environ.pop(name) for name in BOLT_VARIABLES + PROXY_VARIABLES if name in os.environ}
+    if not is_loopback(base_url):
+        os.environ.update({name: normalize_proxy_url(kept[name]) for name in PROXY_VARIABLES if name in kept})
     try:
         yield
     finally:
