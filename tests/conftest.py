@@ -7,6 +7,7 @@ import logging
 import os
 import shutil
 import signal
+import tempfile
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -188,3 +189,11 @@ async def fresh_page(window: BrowserContext) -> AsyncIterator[Page]:
     yield page
     await page.evaluate("localStorage.clear()")
     await page.close()
+
+
+@pytest.fixture
+def public_path() -> Iterator[Path]:
+    """A temporary directory that every user can read. Only its owner can enter the parents of `tmp_path`."""
+    with tempfile.TemporaryDirectory() as directory:
+        Path(directory).chmod(0o755)
+        yield Path(directory)

@@ -11,6 +11,7 @@ from bot.core.change.change import Argv, CompareMode, HostCheck
 from bot.core.change.command import START_TIME
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot
+from bot.probes._unprivileged import NOBODY, UNUSED_GROUP
 from bot.probes.netns import Namespace, NetnsFacts
 
 F = TypeVar("F", bound=Facts)
@@ -18,20 +19,31 @@ F = TypeVar("F", bound=Facts)
 POD_SUFFIX = re.compile(r"(-[bcdfghjklmnpqrstvwxz2456789]{8,10})?-[bcdfghjklmnpqrstvwxz2456789]{5}$")
 """The suffix that Kubernetes adds to a Deployment's name for each pod. It has no vowels, so it never spells a word."""
 
+_SKIP_FOREIGN_FILE = (
+    'if [ -k "$dir" ]; then [ -O "$file" ] || continue;'
+    ' elif [ ! -O "$dir" ]; then'
+    ' case ${file##*/} in "${dir##*/}"*) ;; *) [ "${dir##*/}" = "$1" ] || continue ;; esac; fi;'
+)
+"""sh: anybody can write to a sticky directory such as /run/lock, and a service's own one speaks only for it."""
+_READ_PID = (
+    'owner=$(stat -c %u "$file"); user=$(stat -c %u "$dir"); [ "$user" != 0 ] || user=$owner;'
+    f' case $user:$(stat -c %A "$dir") in 0:d????-??-? | 0:*[tT] | [1-9]*) ;; *) user={NOBODY} ;; esac;'
+    f' drop=; [ "$user" = "$(id -u)" ] || drop="nsenter -S $user -G {UNUSED_GROUP}";'
+    """ pid=$($drop head -c 32 "$file" | awk 'NR == 1 { print $1 }');"""
+)
+"""sh: reads the file as the user who could replace it."""
+_SKIP_FOREIGN_PROCESS = (
+    'case $pid in "" | *[!0-9]*) continue ;; esac; [ -r "/proc/$pid/stat" ] || continue;'
+    ' [ "$owner" = 0 ] || grep -q "^Uid:.${owner}[^0-9]" "/proc/$pid/status" || continue;'
+)
+"""sh: another user's file can only name a process of that user."""
 READ_MAIN_PROCESS = (
     "for file in /run/$1.pid /run/$1d.pid /run/$1/*.pid /run/*/$1.pid /run/*/$1d.pid; do dir=${file%/*};"
-    ' if [ -k "$dir" ]; then [ -O "$file" ] && [ ! -L "$file" ] || continue;'
-    ' elif [ ! -O "$dir" ]; then [ ! -L "$file" ] || continue;'
-    ' case ${file##*/} in "${dir##*/}"*) ;; *) [ "${dir##*/}" = "$1" ] || continue ;; esac; fi;'
-    ' pid=; [ ! -f "$file" ] || read -r pid rest <"$file";'
-    ' case $pid in "" | *[!0-9]*) continue ;; esac; [ -r "/proc/$pid/stat" ] || continue;'
-    " set -- $(awk '" + START_TIME + '\' "/proc/$pid/stat"); [ "$#" = 0 ] || { echo "$pid:$1"; exit; };'
+    f' [ -f "$file" ] && [ ! -L "$file" ] || continue; {_SKIP_FOREIGN_FILE} {_READ_PID} {_SKIP_FOREIGN_PROCESS}'
+    f""" set -- $(awk '{START_TIME}' "/proc/$pid/stat"); [ "$#" = 0 ] || {{ echo "$pid:$1"; exit; }};"""
     " done; exit 1"
 )
-"""sh: prints "PID:START" of the main process of service $1, found by its pid file. Fails if it does not run.
-
-Anybody can write to a sticky directory such as /run/lock, and a service's own directory speaks only for that service.
-"""
+"""sh: prints "PID:START" of the main process of service $1, found by its pid file. Fails if it does not run."""
 
 
 class ProcessParams(Params):

@@ -10,8 +10,6 @@ from bot.actions._common import READ_MAIN_PROCESS
 from bot.actions.container_restart import READ_STATE
 from tests.fakes.host import SHELLS
 
-PID = str(os.getpid())
-
 
 def run(shell: str, script: str, *arguments: str) -> str:
     argv = [*SHELLS[shell], "-c", script, "sh", *arguments]
@@ -23,28 +21,34 @@ def run(shell: str, script: str, *arguments: str) -> str:
 @pytest.mark.parametrize(
     ("name", "content", "found"),
     [
-        ("web/master.pid", PID, True),
-        ("webd/webd.pid", PID, True),
-        ("lock/web.pid", PID, False),
-        ("other/web.pid", PID, False),
-        ("web/master.pid", f"../proc/{PID}", False),
-        ("web/link.pid", PID, False),
+        ("web/master.pid", "{own}", True),
+        ("webd/webd.pid", "{own}", True),
+        ("web/master.pid", "{of_root}", False),
+        ("lock/web.pid", "{own}", False),
+        ("other/web.pid", "{own}", False),
+        ("web/master.pid", "../proc/{own}", False),
+        ("web/link.pid", "{own}", False),
+        ("web/private.pid", "{own}", False),
     ],
 )
 def test_only_the_services_own_pid_file_counts(
-    tmp_path: Path, shell: str, name: str, content: str, found: bool
+    public_path: Path, shell: str, name: str, content: str, found: bool
 ) -> None:
-    file = tmp_path / name
+    file = public_path / name
     file.parent.mkdir()
     if file.stem == "link":
-        file.symlink_to(tmp_path / "secret")
-    file.write_text(f"{content}\n")
-    os.lchown(file, 1, 1)
-    if file.parent.name == "lock":
-        file.parent.chmod(0o1777)
-    else:
-        os.chown(file.parent, 1, 1)
-    assert bool(run(shell, READ_MAIN_PROCESS.replace("/run/", f"{tmp_path}/"), "web")) == found
+        file.symlink_to(public_path / "secret")
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE, user=1) as own:
+        file.write_text(content.format(own=own.pid, of_root=os.getpid()) + "\n")
+        if file.stem == "private":
+            file.chmod(0o600)
+        else:
+            os.lchown(file, 1, 1)
+        if file.parent.name == "lock":
+            file.parent.chmod(0o1777)
+        else:
+            os.chown(file.parent, 1, 1)
+        assert bool(run(shell, READ_MAIN_PROCESS.replace("/run/", f"{public_path}/"), "web")) == found
 
 
 @pytest.mark.parametrize("shell", SHELLS)

@@ -55,8 +55,9 @@ class GateHost:
         for name, text in {**list_files(str(root), str(self.limits), self.layout), **(replaced or {})}.items():
             (root / "current" / name).parent.mkdir(parents=True, exist_ok=True)
             (root / "current" / name).write_text(text)
-        # A function, because busybox prefers its own logger to one in PATH.
-        logger = f'logger() {{ shift 5; printf "%s\\n" "$1" >>{self.syslog}; }}'
+        # A function, because busybox prefers its own logger to one in PATH. The gate runs logger under timeout.
+        log = f'shift 9; printf "%s\\n" "$1" >>{self.syslog}'
+        logger = f'timeout() {{ if [ "${{4-}}" = logger ]; then {log}; else command timeout "$@"; fi; }}'
         self.argv = (str(tools / "sh"), "-c", f"{logger}; . {root}/current/gate")
         self.allow("allow read")
 

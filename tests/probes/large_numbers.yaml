@@ -23,6 +23,8 @@
 - {program: '$0 == rule', vars: {rule: "<N>: from all lookup <N>"}, input: "<N>:\tfrom all lookup <N>", output: "1"}
 - {program: 'v["metric"]', vars: {t: <N>, m: <N>}, input: "unicast default via a dev b table <N> metric <N>", output: unicast a b}
 
+- {program: 'NR == 1 { print $1 }', input: "<N> rest", output: <N>}
+
 # The visit
 - program: table[++tables]
   vars: {self: 7, most: 9}

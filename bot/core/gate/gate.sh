@@ -2,7 +2,9 @@
 # against the owner's limits and translates it into calls of the functions below, which run only installed files.
 # shellcheck disable=SC1090,SC1091,SC2034 # the files are found at run time, and they read the variables
 
-gate_log() { logger -t netdiag-gate -p authpriv.notice -- "$1" >/dev/null 2>&1; }
+gate_log() { # a syslog daemon that has stalled would block the request
+  timeout -s KILL 2 logger -t netdiag-gate -p authpriv.notice -- "$1" </dev/null >/dev/null 2>&1
+}
 gate_refuse() { gate_log "refused: $1"; printf 'netdiag-refused %s\n' "$1"; exit 77; }
 gate_trusts() { # path; succeeds if only root can write it and its directory
   # shellcheck disable=SC3067 # dash, bash and busybox have -O

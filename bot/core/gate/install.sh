@@ -17,19 +17,19 @@ make_directory() {
 }
 
 set_aside() { # path, and "ln" to leave it in place too; it comes back on failure, and is removed on success
-  rm -rf "$1.old"
+  rm -rf "$1.netdiag-old"
   if [ -e "$1" ] || [ -L "$1" ]; then
-    "${2:-mv}" "$1" "$1.old"; on_failure "rm -rf $1; mv $1.old $1"; leftovers="$leftovers $1.old"
+    "${2:-mv}" "$1" "$1.netdiag-old"; on_failure "rm -rf $1; mv $1.netdiag-old $1"; leftovers="$leftovers $1.netdiag-old"
   else on_failure "rm -rf $1"
   fi
 }
 
 put() { # file, mode, text; a name with a dot is ignored by sudo until it has been checked
   [ ! -f "$1" ] || [ -L "$1" ] || [ "$(cat "$1")" != "$3" ] || return 0
-  rm -f "$1.new"; on_failure "rm -f $1.new"
-  printf '%s\n' "$3" >"$1.new"; chmod "$2" "$1.new"
-  [ "$1" != $sudoers ] || visudo -qcf "$1.new" || fail 'sudo rejects the rule'
-  set_aside "$1" ln; mv -f "$1.new" "$1"; changed=yes
+  rm -f "$1.netdiag-new"; on_failure "rm -f $1.netdiag-new"
+  printf '%s\n' "$3" >"$1.netdiag-new"; chmod "$2" "$1.netdiag-new"
+  [ "$1" != $sudoers ] || visudo -qcf "$1.netdiag-new" || fail 'sudo rejects the rule'
+  set_aside "$1" ln; mv -f "$1.netdiag-new" "$1"; changed=yes
 }
 
 can_hold_gate() { # directory; it must not be read-only or noexec, and only root may be able to replace it
