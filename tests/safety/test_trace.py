@@ -1,0 +1,89 @@
+"""In a trace of the visits to a host with untrusted tenants, root runs and opens nothing that a tenant chose."""
+
+import os
+import re
+from collections.abc import Mapping
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+
+import pytest
+
+from tests.safety.machine import HOST_ONLY, SECRET
+from tests.safety.names import TAINT
+from tests.safety.trace import Command, OpenedFile, Trace, trace_host
+from tests.safety.visit import find_obstacle
+
+SEED = int(os.environ.get("SAFETY_SEED", "1"))
+TRACED_SHELLS = ("dash", "busybox")
+"""One for each way to drop privileges. BusyBox runs some applets without an exec, so only their opens are traced."""
+
+ROOT_PROGRAMS = {
+    *("sh", "awk", "cat", "cut", "date", "env", "find", "grep", "head", "id", "ls", "readlink", "sed", "sleep", "sort"),
+    *("stat", "tail", "tr", "true", "wc", "xargs", "timeout", "setsid", "setpriv", "nsenter", "unshare", "mount"),
+    *("ip", "ss", "tc", "nft", "ethtool", "dmesg", "getent", "nslookup", "python3", "curl", "wget"),
+    *(f"{tool}{kind}-save" for tool in ("iptables", "ip6tables") for kind in ("", "-legacy", "-nft")),
+}
+THROUGH_A_PROCESS = re.compile(r"/proc/\d+/(root|cwd|exe|fd/\d+)(/|$)")
+"""A path whose meaning the process decides."""
+
+pytestmark = pytest.mark.skipif(bool(obstacle := find_obstacle()), reason=obstacle)
+
+
+@pytest.fixture(scope="module")
+def traces() -> Mapping[str, Trace]:
+    with ThreadPoolExecutor() as pool:
+        return dict(zip(TRACED_SHELLS, pool.map(partial(trace_host, seed=SEED), TRACED_SHELLS), strict=True))
+
+
+@pytest.fixture(params=TRACED_SHELLS)
+def trace(request: pytest.FixtureRequest, traces: Mapping[str, Trace]) -> Trace:
+    print(f"to repeat: python -m tests.safety.trace --shell {request.param} --seed {SEED}")
+    return traces[request.param]
+
+
+def is_chosen(text: str) -> bool:
+    return any(part in text for part in (TAINT, str(SECRET), str(HOST_ONLY)))
+
+
+def belongs_to_the_helper(command: Command) -> bool:
+    """Whether it asks who owns a path, or only passes its arguments on to a command that drops privileges."""
+    line = " ".join(command.words)
+    if command.program == "stat":
+        return re.fullmatch(r"stat -c \S+ \. \./[^/]+", line) is not None
+    drops = re.search(r"setpriv --reuid [1-9]\d* |nsenter -S [1-9]\d* ", line)
+    is_wrapper = command.program in ("env", "setsid", "sh", "setpriv", "nsenter")
+    return is_wrapper and drops is not None and not is_chosen(line[: drops.start()])
+
+
+def is_cgroup_listing(file: OpenedFile) -> bool:
+    """`ss -e` lists the directories of the cgroup file system, to name the cgroups of sockets."""
+    return file.program == "ss" and file.path.startswith("/sys/fs/cgroup/")
+
+
+def test_root_runs_only_fixed_programs(trace: Trace) -> None:
+    programs = {command.program for command in trace.root_commands}
+    assert programs >= {"sh", "grep", "ss"}
+    assert programs - ROOT_PROGRAMS == set()
+
+
+def test_no_argument_of_root_is_chosen_by_a_tenant(trace: Trace) -> None:
+    commands = [command for command in trace.root_commands if not belongs_to_the_helper(command)]
+    assert {(command.program, word) for command in commands for word in command.words if is_chosen(word)} == set()
+
+
+def test_root_opens_no_file_that_a_tenant_chose(trace: Trace) -> None:
+    assert any(file.path == "/proc/uptime" for file in trace.root_files)
+    files = [file for file in trace.root_files if not is_cgroup_listing(file)]
+    assert {(file.program, file.path) for file in files if is_chosen(file.path) or is_chosen(file.reached)} == set()
+    # The helper opens a container's root directory, to pass it to the unprivileged process.
+    paths = {file.path for file in trace.root_files if not re.fullmatch(r"/proc/\d+/root", file.path)}
+    assert set(filter(THROUGH_A_PROCESS.match, paths)) == set()
+
+
+def test_the_files_of_tenants_are_opened_without_privileges(trace: Trace) -> None:
+    assert any(is_chosen(file.reached) for file in trace.other_files)
+
+
+def test_busybox_drops_privileges_with_nsenter(traces: Mapping[str, Trace]) -> None:
+    commands = traces["busybox"].root_commands
+    assert any(command.words[:2] == ("nsenter", "-S") and "sh" in command.words for command in commands)

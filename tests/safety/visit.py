@@ -1,0 +1,140 @@
+"""Builds a throwaway host with untrusted tenants, and visits it as `netdiag run` and `netdiag path` do."""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+from bot.core.path.flow import Flow, ask_about
+from bot.core.visit.output import VisitOutput, parse_output, split_sections
+from bot.core.visit.probe import Probe
+from bot.core.visit.program import compose_program, give_parameters, with_dependencies
+from bot.core.visit.snapshot import Snapshot
+from tests.lab.books import CATALOG
+from tests.safety.tenants import DATABASE_ADDRESS, NGINX_PORT
+
+NONCE = "0123456789abcdef0123456789abcdef"
+WINDOW = 1.0
+PATIENCE = 5
+TIME_LIMIT = re.compile(r"(\b(?:BATCH|MAX|MAX_READING|MAX_LISTING)_SECONDS=|centiseconds \+ (?=\d+ \)))(\d+)")
+PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
+UNSHARE = ("unshare", "--net", "--pid", "--mount", "--uts", "--fork", "--kill-child", "--mount-proc")
+TOOLS = ("unshare", "nsenter", "setpriv", "ip", "ss", "nft", "dash", "bash", "mawk", "gawk", "busybox", "strace")
+RUN, CONTAINER_PATH, HOST_PATH = "run", "path from the container", "path from the host"
+
+
+@dataclass(frozen=True)
+class Visit:
+    output: VisitOutput
+    snapshot: Snapshot
+    opened: set[str]
+    """The labels of the witnesses and traps that were opened."""
+    written: list[str]
+    traces: Path | None
+    """The directory with one file of strace for each process."""
+
+
+@dataclass(frozen=True)
+class VisitedHost:
+    visits: Mapping[str, Visit]
+    roles: Mapping[int, str]
+    """What each process of the host is, by pid."""
+    witnesses: set[str]
+
+
+def find_obstacle() -> str:
+    """Why this machine cannot build the host, or ""."""
+    if os.geteuid() != 0:
+        return "needs root: it makes namespaces"
+    if missing := [tool for tool in TOOLS if not shutil.which(tool, path=PATH)]:
+        return f"needs {', '.join(missing)}"
+    if not os.access(_find_own_cgroup() or "", os.W_OK):
+        return "needs a writable cgroup v2 hierarchy"
+    tried = subprocess.run([*UNSHARE, "true"], capture_output=True, text=True, check=False)
+    return f"no namespaces here: {tried.stderr.strip()}" if tried.returncode else ""
+
+
+def plan_visits() -> Mapping[str, Sequence[Probe[Any]]]:
+    def ask_path(flow: Flow, **more: str) -> Sequence[Probe[Any]]:
+        asked = {name: probe for name, probe in CATALOG.items() if name.startswith("flow_")}
+        asked = {name: give_parameters(ask_about(probe, flow), **more) for name, probe in asked.items()}
+        return with_dependencies(asked.keys() - {"flow_capture"}, {**CATALOG, **asked})
+
+    return {
+        RUN: with_dependencies(CATALOG, CATALOG),
+        CONTAINER_PATH: ask_path(
+            Flow(DATABASE_ADDRESS, 5432, name="db", attempts=1, together=1), flow_pid="CONTAINER_PID"
+        ),
+        HOST_PATH: ask_path(Flow("127.0.0.1", NGINX_PORT)),
+    }
+
+
+def visit_host(shell: str, seed: int | None, traces: Path | None = None) -> VisitedHost:
+    """Without a seed, the tenants use plain names. With `traces`, strace writes to a subdirectory for each visit."""
+    plans = plan_visits()
+    directories = {name: tempfile.mkdtemp(dir=traces) for name in plans} if traces else {}
+    if traces:  # strace slows every probe down
+        plans = {name: [replace(probe, timeout=60) for probe in probes] for name, probes in plans.items()}
+    programs = {name: _compose(probes) for name, probes in plans.items()}
+    with tempfile.TemporaryDirectory() as scratch, _create_cgroup() as cgroup:
+        request = {"shell": shell, "seed": seed, "programs": programs, "traces": directories}
+        done = subprocess.run(
+            [*UNSHARE, sys.executable, "-B", "-m", "tests.safety.host"],
+            input=json.dumps(request | {"scratch": scratch, "cgroup": cgroup}),
+            stdout=subprocess.PIPE,
+            text=True,
+            cwd=Path(__file__).parents[2],
+            env={"PATH": PATH, "LC_ALL": "C.UTF-8"},
+            timeout=200,
+            check=True,
+        )
+    answer = json.loads(done.stdout)
+    return VisitedHost(
+        visits={
+            name: _parse_visit(plans[name], visit, directories.get(name)) for name, visit in answer["visits"].items()
+        },
+        roles={pid: role for role, pid in answer["roles"].items()},
+        witnesses=set(answer["witnesses"]),
+    )
+
+
+def _compose(probes: Sequence[Probe[Any]]) -> str:
+    """The real program, but with the host's own priority, and with longer time limits for a busy machine."""
+    program = compose_program(probes, nonce=NONCE, window=WINDOW)
+    program = re.sub(r"renice -n \d+", "true", program)
+    program = TIME_LIMIT.sub(lambda found: f"{found[1]}{int(found[2]) * PATIENCE}", program)
+    return program.replace("/proc/net/ip_vs", "/proc/1/net/ip_vs")  # see `add_ipvs_table`
+
+
+def _parse_visit(probes: Sequence[Probe[Any]], visit: Mapping[str, Any], traces: str | None) -> Visit:
+    stdout = visit["stdout"].encode("latin-1")
+    outcomes = parse_output(stdout, probes, nonce=NONCE, root=True)
+    snapshot = Snapshot("web", datetime.now(UTC), WINDOW, "local", outcomes)
+    output = split_sections(stdout, probes, nonce=NONCE)
+    return Visit(output, snapshot, set(visit["opened"]), visit["written"], Path(traces) if traces else None)
+
+
+def _find_own_cgroup() -> str | None:
+    mounts = [line.split() for line in Path("/proc/mounts").read_text().splitlines()]
+    own = Path("/proc/self/cgroup").read_text().rpartition("0::")[2].strip()
+    return next((mount[1] + own for mount in mounts if mount[2] == "cgroup2"), None)
+
+
+@contextmanager
+def _create_cgroup() -> Iterator[str]:
+    cgroup = tempfile.mkdtemp(prefix="netdiag-safety-", dir=_find_own_cgroup())
+    os.chmod(cgroup, 0o755)
+    try:
+        yield cgroup
+    finally:
+        for directory, _, _ in os.walk(cgroup, topdown=False):
+            os.rmdir(directory)
