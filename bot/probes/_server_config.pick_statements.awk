@@ -11,7 +11,7 @@ function reduce(text,   head) {
   if (head == "") return substr(matched(text, " backlog=-?[0-9]+"), 2) # nginx's directive may continue on this line
   return substr(head, 1, 200) matched(text, " backlog[ =]+-?[0-9]+") matched(text, " maxconn +[0-9]+")
 }
-FNR == 1 { file = FILENAME; gsub(/[\001-\037\177]/, "?", file) }
+FNR == 1 { file = FILENAME; gsub(/[\001-\037\177:]/, "?", file) } # a colon ends the name in the output
 /^[ \t]*;/ { next }
 {
   sub(/#.*/, ""); gsub(/[\t\r"']/, " ")

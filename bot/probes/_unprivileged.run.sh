@@ -41,8 +41,9 @@ run_as() ( # uid, gid, "host" or "process" (the root directory is descriptor 6),
   script="view=$3; $FILE_FUNCTIONS$4"
   shift 4
   # The other user can inspect the script's process, so it inherits no variables and no descriptors of the visit.
+  # Without PWD, a shell in a container's directory would list each parent directory to find its name.
   # shellcheck disable=SC2086 # the command consists of fixed words and numbers
-  env -i PATH="$PATH" LC_ALL=C setsid sh -c "$SUPERVISE" sh $drop_command sh -c "$script" sh "$@" \
+  env -i PATH="$PATH" LC_ALL=C PWD=/proc/self/cwd setsid sh -c "$SUPERVISE" sh $drop_command sh -c "$script" sh "$@" \
     2>/dev/null 3>&- 4>&- 5>&- 7>&- 8>&- 9>&-
   exit $? # keeps the shell from replacing itself with setsid, which then would not wait
 ) 2>/dev/null
@@ -79,13 +80,22 @@ run_beside_process() ( # uid, gid, pid, script, its arguments; the script gets t
   fi
 ) 2>/dev/null
 
-run_as_owner() ( # absolute path, script, its further arguments
-  case $1 in /*/*) directory=${1%/*} ;; /?*) directory=/ ;; *) exit 125 ;; esac
-  entry=./${1##*/} script=$2
-  shift 2
-  # From here on, renaming a parent directory no longer changes which file is meant.
-  cd "$directory" && owners=$(stat -c '%u:%A' . "$entry") || exit 125
+# From then on, renaming a parent directory no longer changes which file is meant.
+enter_parent() { # absolute path; sets $directory and $entry, and $of_directory and $of_entry to "UID:MODE"
+  case $1 in /*/*) directory=${1%/*} ;; /?*) directory=/ ;; *) return 1 ;; esac
+  entry=./${1##*/}
+  cd "$directory" && owners=$(stat -c '%u:%A' . "$entry") || return
   of_directory=${owners%%[!0-9A-Za-z:-]*} of_entry=${owners##*[!0-9A-Za-z:-]}
+}
+
+print_owner() ( # absolute path; prints the uid that owns the directory entry
+  enter_parent "$1" && echo "${of_entry%%:*}"
+)
+
+run_as_owner() ( # absolute path, script, its further arguments
+  enter_parent "$1" || exit 125
+  script=$2
+  shift 2
   # The owner of a directory can replace its entries, and so chooses which file is read.
   user=${of_directory%%:*}
   [ "$user" != 0 ] || user=${of_entry%%:*}

@@ -22,7 +22,7 @@ read_pid() { # pid file; sets $pid
     [ ! -f "$1" ] || read -r pid _ <"$1" # php-fpm writes no newline, which makes read fail
     return 0
   fi
-  may_read files && file_owner=$(stat -c %u "$1") || return
+  may_read files && file_owner=$(print_owner "$1") || return
   # shellcheck disable=SC2016 # this is code for another program
   pid=$(run_as_owner "$1" 'with_file "$1" head -c 100')
   pid=${pid#"${pid%%[! ]*}"}

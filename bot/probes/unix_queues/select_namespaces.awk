@@ -1,6 +1,6 @@
 # Finds the network namespaces in which an application listens on a unix socket, and asks for them to be watched.
 
-function unix_queues(   i, k, word, found) {
+function unix_queues(   i, k, word, found, asked) {
   if (SAMPLE == 1) {
     if (OWN && unix_queues_has_server(OWN)) { found++; carry("unix-watch " ID[OWN] " " PID[OWN]) }
     for (i = 1; i <= SPACES; i++) if (i != OWN && !has_only_tcp(i) && unix_queues_has_server(i)) {
@@ -8,7 +8,8 @@ function unix_queues(   i, k, word, found) {
       else carry("unix-once " ID[i] " " PID[i])
     }
   }
-  for (k = 1; k <= LINES; k++) if (CARRIED[k] ~ /^unix-(watch|once) /) ask(CARRIED[k])
+  # A sample that is run again after the batch failed carries its lines a second time.
+  for (k = 1; k <= LINES; k++) if (CARRIED[k] ~ /^unix-(watch|once) / && !asked[CARRIED[k]]++) ask(CARRIED[k])
 }
 # The sockets of systemd, D-Bus and container runtimes are on every host, and serve no application traffic.
 function unix_queues_has_server(i,   path, line, word, found) {
