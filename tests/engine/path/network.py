@@ -109,11 +109,15 @@ def wait_for_sleeper(pid: int) -> int:
     """Return the last child of a process once it is `sleep`."""
     while True:
         last, children = pid, [str(pid)]
-        while children:
-            last = int(children[0])
-            children = Path(f"/proc/{last}/task/{last}/children").read_text().split()
-        if Path(f"/proc/{last}/comm").read_text() == "sleep\n":
-            return last
+        try:
+            while children:
+                last = int(children[0])
+                children = Path(f"/proc/{last}/task/{last}/children").read_text().split()
+            if Path(f"/proc/{last}/comm").read_text() == "sleep\n":
+                return last
+        except (FileNotFoundError, ProcessLookupError):
+            if last == pid:  # a child may be a setup command that has just exited
+                raise
         time.sleep(0.01)
 
 
