@@ -28,7 +28,8 @@ _SKIP_FOREIGN_FILE = (
 _READ_PID = (
     'owner=$(stat -c %u "$file"); user=$(stat -c %u "$dir"); [ "$user" != 0 ] || user=$owner;'
     f' case $user:$(stat -c %A "$dir") in 0:d????-??-? | 0:*[tT] | [1-9]*) ;; *) user={NOBODY} ;; esac;'
-    f' drop=; [ "$user" = "$(id -u)" ] || drop="nsenter -S $user -G {UNUSED_GROUP}";'
+    f' drop=; [ "$user" = "$(id -u)" ] || drop="setpriv --reuid $user --regid {UNUSED_GROUP} --clear-groups";'
+    f' $drop true 2>/dev/null || drop="nsenter -S $user -G {UNUSED_GROUP}";'
     """ pid=$($drop head -c 32 "$file" | awk 'NR == 1 { print $1 }');"""
 )
 """sh: reads the file as the user who could replace it."""

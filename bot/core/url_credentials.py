@@ -32,11 +32,9 @@ _NAMES_AN_ACCOUNT = re.compile(r"postgres|ssh", re.IGNORECASE)
 """Schemes whose user name helps to find a mistake. In all others it may be a token."""
 
 # An unescaped "&" may be part of a password, so the rest of the query is hidden too.
-_SECRET_PARAMETER = re.compile(
-    rf"(\?(?:[^\s?]{_LIMIT}?&)??[\w.-]{{0,32}}(?:password|passwd|pwd|secret|token|ticket|key|signature|sig)=)"
-    r"\S*[^\s'\"),;:]",
-    re.IGNORECASE,
-)
+_NAME_AND_VALUE = r"[\w.-]{0,32}(?:password|passwd|pwd|secret|token|ticket|key|signature|sig)=)\S*[^\s'\"),;:]"
+_SECRET_PARAMETER = re.compile(rf"(\?(?:[^\s?]{_LIMIT}?&)??{_NAME_AND_VALUE}", re.IGNORECASE)
+_SECRET_OUTSIDE_QUERY = re.compile(rf"(&{_NAME_AND_VALUE}", re.IGNORECASE)
 _SLACK_WEBHOOK = re.compile(r"(://hooks\.slack(?:-gov)?\.com/\w+/)[\w/-]+")
 _AUTHORIZATION = re.compile(r"(authorization['\"]?[:,=] ?b?['\"]?(?:basic|bearer|token) )[^\s'\"]+", re.IGNORECASE)
 _BASIC_AUTH = re.compile(rf"(BasicAuth\()login=.{_LIMIT}?(?=, encoding=)")
@@ -51,6 +49,8 @@ def hide_credentials(text: str) -> str:
     if "@" in text:
         text = _LOGIN.sub(_hide_login, text)
         text = _PROXY_WITHOUT_SCHEME.sub(f"{HIDDEN}@", text)
+    if "://" in text:  # after the login, because a password may look like such a parameter
+        text = _SECRET_OUTSIDE_QUERY.sub(rf"\1{HIDDEN}", text)
     if "auth" in text.lower():
         text = _AUTHORIZATION.sub(rf"\1{HIDDEN}", text)
         text = _BASIC_AUTH.sub(rf"\1{HIDDEN}", text)

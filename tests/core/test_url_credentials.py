@@ -23,6 +23,7 @@ from bot.engine.ports.store import JournalDown
         ("invalid URL: user:secret@proxy:3128", "invalid URL: ***@proxy:3128"),
         ("postgresql+asyncpg://netdiag:a@secret@db/netdiag", "postgresql+asyncpg://netdiag:***@db/netdiag"),
         ("(https://cmdb/hosts?site=1&private_token=a&secret)", "(https://cmdb/hosts?site=1&private_token=***)"),
+        ("https://cmdb/hosts&token=secret", "https://cmdb/hosts&token=***"),
         ("wss://slack.example/link/?ticket=secret closed", "wss://slack.example/link/?ticket=*** closed"),
         ("url='https://hooks.slack.com/commands/T1/2/secret'", "url='https://hooks.slack.com/commands/***'"),
         ("<CIMultiDict('Proxy-Authorization': 'Basic dTpw')>", "<CIMultiDict('Proxy-Authorization': 'Basic ***')>"),
