@@ -24,6 +24,8 @@ from tests.adapters.slack.test_live import MANIFEST, Bot, make, quick_queue
 from tests.fakes.clock import FakeClock
 from tests.fakes.journal import MemoryJournal
 
+HANG_TIMEOUT = 100
+"""Real seconds after which the burst counts as stuck. The bot's own CPU time does not shrink with `speed`."""
 ASKERS = ("alice", "carol", "dave", "erin")
 FAULTS: tuple[tuple[str, str, dict[str, Any]], ...] = (
     ("lost_reply", "chat.postMessage", {"times": 5, "every": 9}),
@@ -123,7 +125,7 @@ async def _burst(speed: float) -> Delivered:
         for kind, method, more in FAULTS:
             slack.faults.arm(kind, method, **more)
         start = time.monotonic()
-        async with asyncio.timeout(600 / speed):
+        async with asyncio.timeout(max(600 / speed, HANG_TIMEOUT)):
             await asyncio.gather(*(play(bot, person, before=1) for person in ASKERS))
             await settle(bot, still)
         seconds = (time.monotonic() - start - still) * speed
