@@ -74,6 +74,7 @@ class PlainFacts:
     expect_at: Mapping[str, str] = field(default_factory=dict)
     labels: Mapping[str, str] = field(default_factory=dict)
     groups: tuple[str, ...] = ()
+    previous_seconds_ago: float | None = None
 
     @staticmethod
     def of(snapshot: Snapshot, probes: Set[str] | None = None) -> "PlainFacts":
@@ -88,6 +89,7 @@ class PlainFacts:
             snapshot.expect_at,
             snapshot.labels,
             snapshot.groups,
+            snapshot.previous.seconds_ago if snapshot.previous else None,
         )
 
     def expected_by(self, playbook: Playbook) -> "PlainFacts":
@@ -97,7 +99,12 @@ class PlainFacts:
 
     @cached_property
     def newest(self) -> VariableValues:
-        host = {"name": self.host, "labels": dict(self.labels), "groups": list(self.groups)}
+        host = {
+            "name": self.host,
+            "labels": dict(self.labels),
+            "groups": list(self.groups),
+            "previous_visit_seconds_ago": self.previous_seconds_ago,
+        }
         values: dict[str, Any] = {HOST: host}
         missing: dict[str, Unknown] = {}
         for probe, outcome in self.plain.items():

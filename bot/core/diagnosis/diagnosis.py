@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import datetime, timedelta
 from functools import lru_cache
 from typing import Any
 
@@ -24,6 +25,7 @@ from bot.core.report.report import (
     HostReport,
     ManualStep,
     Offer,
+    Period,
     ProbeCoverage,
     Severity,
     Status,
@@ -34,6 +36,8 @@ from bot.core.visit.probe import PartialFacts, Unknown, qualify_reason
 from bot.core.visit.snapshot import Snapshot
 
 MAX_REASONS = 3
+_MAX_AGE = 3650 * 86_400
+"""An age comes from the host, and a larger one could overflow a date."""
 
 _NAMESPACE_KEY, _ANYWHERE = "netns", "*"
 """Causes are looked up by the network namespace in their scope. A symptom without one may have its cause anywhere."""
@@ -43,7 +47,7 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
     """The report, without proposals. `params` may be text as typed. Raises RequestError for a missing parameter."""
     chosen = tuple(playbooks)
     seen = PlainFacts.of(snapshot)
-    results = _EvaluatedChecks()
+    results = _EvaluatedChecks(snapshot.taken)
     measures: list[Measure] = []
     unkept: dict[str, int] = {}
     for playbook in chosen:
@@ -74,6 +78,7 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
         config=_read_config(seen, snapshot),
         not_root=snapshot.not_root,
         seconds=snapshot.seconds,
+        covered_since=snapshot.previous.taken if snapshot.previous else None,
     )
 
 
@@ -89,7 +94,7 @@ def add_cross_host_findings(
         return report
     index = run if isinstance(run, RunIndex) else index_visits(chosen, run, params)
     here = here.unpack()
-    results = _EvaluatedChecks()
+    results = _EvaluatedChecks(here.began)
     for playbook in chosen:
         for check in (check for check in playbook.checks if check.across):
             bound = bind_parameters(playbook, params)
@@ -141,6 +146,7 @@ def _read_config(seen: PlainFacts, snapshot: Snapshot) -> Mapping[str, str]:
 
 @dataclass(slots=True)
 class _EvaluatedChecks:
+    taken: datetime
     findings: list[Finding] = field(default_factory=list)
     undecided: list[UndecidedFinding] = field(default_factory=list)
     healthy: list[str] = field(default_factory=list)
@@ -150,7 +156,7 @@ class _EvaluatedChecks:
         if not (judgement.found or judgement.unknown or judgement.absent):
             self.healthy.append(check.id)
             return
-        made = [_make_finding(check, playbook, row, judgement) for row in judgement.found.values()]
+        made = [_make_finding(check, playbook, row, judgement, self.taken) for row in judgement.found.values()]
         self.findings.extend(made)
         self.undecided.extend(_list_undecided(check, playbook, judgement))
         if not made and not judgement.unknown:
@@ -170,7 +176,9 @@ def measure_evidence(
     return None if row is None else checks.collect_evidence(check, row.world)
 
 
-def _make_finding(check: FindingCheck, playbook: Playbook, row: CheckedItem, judgement: CheckOutcome) -> Finding:
+def _make_finding(
+    check: FindingCheck, playbook: Playbook, row: CheckedItem, judgement: CheckOutcome, taken: datetime
+) -> Finding:
     return Finding(
         id=check.id,
         playbook=playbook.name,
@@ -186,8 +194,18 @@ def _make_finding(check: FindingCheck, playbook: Playbook, row: CheckedItem, jud
         short=check.words.short.render(row.world),
         units=check.words.units,
         by_hand=tuple(_render_steps(check.words.by_hand, row)),
+        period=_date_message(check, row, taken),
         offers=tuple(offer for rule in check.offers if (offer := _make_offer(rule, row, judgement)) is not None),
     )
+
+
+def _date_message(check: FindingCheck, row: CheckedItem, taken: datetime) -> Period | None:
+    """The time of a finding's log message. Counting from the start of the visit never makes it too recent."""
+    age = check.age.value(row.world) if check.age else None
+    if not isinstance(age, int | float):
+        return None
+    logged = taken - timedelta(seconds=min(max(age, 0), _MAX_AGE))
+    return Period(start=logged, end=logged)
 
 
 def _render_steps(steps: Sequence[ManualStepRule], row: CheckedItem) -> Iterable[ManualStep]:

@@ -129,6 +129,7 @@ def list_names(check: FindingCheck) -> Iterable[str]:
     conditions = [check.where, check.when, *(condition for _, condition in check.rungs)]
     expressions = [
         check.each,
+        check.age,
         *(check.match or ()),
         *(condition.expression for condition in conditions if condition),
         *check.lets.values(), *check.scope.values(), *check.evidence.values(),

@@ -45,6 +45,8 @@ class ExpectedFinding(FrozenModel):
     """Text that the summary must contain."""
     cause: str = ""
     """Text that the cause must contain."""
+    event: bool | None = None
+    """Whether it must be an event in the past (`true`) or a current state (`false`)."""
     explained_by: str | None = None
     """The id of the finding that is its root cause; null if there is none."""
     offers: tuple[ExpectedOffer, ...] = ()
@@ -111,6 +113,8 @@ class PlaybookCase(FrozenModel):
     """Other hosts of the run, for findings with `across`."""
     asked: tuple[float, float] | None = None
     """The start and end of the visit on netdiag's clock (Unix seconds), for checks of the host's clock."""
+    previous_visit_seconds_ago: float | None = Field(default=None, gt=0)
+    """The age of the previous visit. Default: there is none."""
     root: bool | None = None
     """Whether the visit ran as root. Default: as in the recording."""
     params: dict[str, str | int | float | bool] = Field(default_factory=dict)
@@ -196,6 +200,8 @@ def _compare_findings(report: HostReport, expected: Sequence[ExpectedFinding], u
 def _compare_finding(finding: Finding, wanted: ExpectedFinding, ids: Mapping[str, str]) -> Iterable[str]:
     if wanted.severity is not None and finding.severity is not wanted.severity:
         yield f"severity is {finding.severity}, not {wanted.severity}"
+    if wanted.event not in {None, finding.period is not None}:
+        yield "is a current state, not an event" if wanted.event else "is an event, not a current state"
     for part in ("scope", "evidence"):
         found: Mapping[str, Any] = getattr(finding, part)
         for key, value in getattr(wanted, part).items():

@@ -151,6 +151,9 @@ class FindingSpec(FrozenModel):
     `exists_one`, `size`, `sum`, or a negated `exists` or `in`."""
     confirm: str | None = Field(default=None, pattern=CONFIRM)
     """`N of M`: how many samples must satisfy `when`. Needs a probe that is sampled repeatedly."""
+    age: CelSource | None = None
+    """CEL: the age in seconds of the log message that the finding rests on. The finding is then an event at that time.
+    If this is `null`, it is a current state."""
     severity: Severity | SeverityTable
     """`critical`, `warning` or `info`, or conditions that choose one."""
     scope: dict[str, CelSource] = Field(default_factory=dict)

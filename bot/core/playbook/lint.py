@@ -147,6 +147,7 @@ def _compile_finding(
     say = checker.template((*at, "say"), finding.say, names)
     because = checker.template((*at, "because"), finding.because, names)
     offers = [check_offer(checker, (*at, "offer", place), offer, names) for place, offer in enumerate(finding.offer)]
+    age = None if finding.age is None else checker.expression((*at, "age"), finding.age, names)
     confirm = re.fullmatch(CONFIRM, finding.confirm) if finding.confirm else None
     if when is None:
         return None
@@ -176,6 +177,7 @@ def _compile_finding(
         rests_on=_find_basis(checker, decisive),
         hidden_by=_find_basis(checker, decisive, labels=False),
         whole=_needs_whole(decisive[1:] if each else decisive) if finding.whole is None else finding.whole,
+        age=age,
     )
 
 

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Mapping
 from types import MappingProxyType
-from typing import Any
+from typing import Annotated, Any
 
 from pydantic import BaseModel, ConfigDict, create_model
 
@@ -11,7 +11,7 @@ from bot.core.cel.errors import describe_type
 from bot.core.cel.expression import ANY_TYPE, Expression, VariableTypes, iterated_types
 from bot.core.playbook.file_format import WORD, FindingSpec, MeasureSpec
 from bot.core.playbook.lint_faults import PlaybookChecker, PlaybookPath
-from bot.core.visit.probe import Facts
+from bot.core.visit.probe import NONE, Facts
 
 OTHERS = "others"
 HOST = "host"
@@ -19,11 +19,12 @@ HOST = "host"
 
 
 class Host(BaseModel):
-    """A host's inventory entry."""
+    """A host's inventory entry, and the age of the visit that this one is compared with (null without one)."""
 
     name: str
     labels: dict[str, str]
     groups: list[str]
+    previous_visit_seconds_ago: Annotated[float | None, NONE]
 
 
 def other_host_model(facts: Mapping[str, type[Facts]]) -> type[BaseModel]:

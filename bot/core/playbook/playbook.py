@@ -95,6 +95,8 @@ class FindingCheck:
     """The probes in `rests_on` whose incomplete data could hide the problem."""
     whole: bool = False
     """Whether its condition needs complete data."""
+    age: Expression | None = None
+    """The age of the log message that makes the finding an event."""
 
     @property
     def late(self) -> Mapping[str, Expression]:

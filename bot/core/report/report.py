@@ -1,6 +1,7 @@
 """The report of a run. Its JSON is the contract `netdiag.report/1`: fields may be added, but not changed."""
 
 from collections.abc import Mapping
+from datetime import datetime
 from enum import StrEnum
 from typing import Annotated, Any
 
@@ -85,6 +86,16 @@ class ManualStep(FrozenModel):
     run: str = ""
 
 
+class Period(FrozenModel):
+    """When an event happened, in UTC by the bot's clock.
+
+    A counter rose at some time between `start` and `end`. For a log message both are its time, to a few seconds.
+    """
+
+    start: datetime
+    end: datetime
+
+
 class Finding(FrozenModel):
     """One problem with its cause and evidence. `fingerprint` is the same at every visit: same problem, same place."""
 
@@ -110,6 +121,8 @@ class Finding(FrozenModel):
     by_hand: Annotated[tuple[ManualStep, ...], SHARED] = ()
     through: tuple[str, ...] = ()
     """Other hosts that may be at fault: a connection's destination, and where it is blocked."""
+    period: Period | None = Field(default=None, exclude_if=lambda period: period is None)
+    """Set for an event: something that happened in this period, and is not seen happening now. None for a state."""
     offers: tuple[Offer, ...] = Field(default=(), exclude=True)
 
 
@@ -211,6 +224,8 @@ class HostReport(FrozenModel):
     """Why the host was read without root, and how to allow it; empty if it was read as root."""
     failure: HostFailure | None = None
     seconds: float = 0.0
+    covered_since: datetime | None = Field(default=None, exclude_if=lambda since: since is None)
+    """The time of the earlier visit that this one was compared with. None if there was none."""
     config: Mapping[str, str] = Field(default_factory=share_nothing, exclude=True)
     """The packed network configuration, to find what changed. Not part of the document."""
 

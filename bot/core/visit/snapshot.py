@@ -14,6 +14,14 @@ ProbeOutcome = tuple[Facts, ...] | Unknown
 
 
 @dataclass(frozen=True, slots=True)
+class PreviousVisit:
+    """The visit that a snapshot is compared with. `taken` is by the bot's clock, `seconds_ago` by the host's."""
+
+    taken: datetime
+    seconds_ago: float
+
+
+@dataclass(frozen=True, slots=True)
 class Snapshot:
     """The facts of one host from one visit. `taken` is the start by the bot's clock (UTC); `seconds` is the duration.
 
@@ -35,6 +43,7 @@ class Snapshot:
     login_seconds: float = 0.0
     quotes: tuple[QuotedLine, ...] = field(default=(), repr=False)
     """The log lines that the host's owner allows to be quoted. They may contain secrets."""
+    previous: PreviousVisit | None = None
 
     def facts(self, probe: str) -> Facts | Unknown:
         outcome = self.outcomes.get(probe)

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from bot.adapters.files.limited import decode_text, read_limited
@@ -27,7 +27,7 @@ from bot.core.visit.output import parse_output
 from bot.core.visit.probe_rules import find_host_change
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.core.visit.recording import Recording
-from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.core.visit.snapshot import PreviousVisit, Snapshot, VisitResult
 
 MAX_CASE = 1_000_000
 _NONCE = "0123456789abcdefghij"
@@ -149,6 +149,7 @@ def replay_visit(case: PlaybookCase, file: Path, playbook: Playbook, probes: Pro
     )
     given = {name: {} for name in _list_empty_probes(case, playbook, outcomes)} | case.facts
     outcomes.update({name: build_outcome(file, probes[name], value) for name, value in given.items()})
+    ago = case.previous_visit_seconds_ago
     return Snapshot(
         case.host or recording.host,
         _LONG_AGO,
@@ -159,6 +160,7 @@ def replay_visit(case: PlaybookCase, file: Path, playbook: Playbook, probes: Pro
         expect_at=dict.fromkeys(case.inventory, str(file)),
         labels=case.labels,
         groups=case.groups,
+        previous=None if ago is None else PreviousVisit(_LONG_AGO - timedelta(seconds=ago), ago),
     )
 
 
