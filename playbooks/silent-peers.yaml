@@ -8,7 +8,11 @@ params:
     default: 30s
     min: 1
 expects:
-  failing: {type: list, default: [], about: "destinations that are expected to fail, as for the playbook `traffic`"}
+  failing:
+    type: list
+    of: destination
+    default: []
+    about: "destinations that are expected to fail, as for the playbook `traffic`"
 probes: [silent_peers, netns]
 
 findings:
@@ -19,7 +23,7 @@ findings:
     let:
       hanging: p.connections + p.connects
       server: '(p.address.contains(":") ? "[" + p.address + "]" : p.address) + ":" + string(p.port)'
-    where: '!p.client && !expect.failing.exists(one, one in [server, p.address, ":" + string(p.port)])'
+    where: '!p.client && !expect.failing.covers(p.address, p.port)'
     when: p.seconds >= params.silent
     severity: warning
     scope:

@@ -5,8 +5,9 @@ on_path: [server]
 expects:
   failing:
     type: list
+    of: destination
     default: []
-    about: "destinations that are expected to fail, as ADDRESS:PORT, ADDRESS or :PORT, such as `[\"192.0.2.9:5432\"]`"
+    about: "addresses, networks and ports that are expected to fail, such as `[\"192.0.2.9:5432\"]`"
 probes: [failing_flows, sysctl_net, netns, units]
 
 findings:
@@ -38,7 +39,7 @@ findings:
         but this host has no route for its replies.", "stalled": "Data on open connections is being retransmitted and is
         not acknowledged.", "reset": "The other side answers data on open connections with a reset, as if it had no
         record of them."}[f.kind]
-    where: '!expect.failing.exists(one, one in [server, f.to, ":" + string(f.port)])'
+    where: '!expect.failing.covers(f.to, f.port)'
     when: f.connections > 0
     severity: {warning: f.confirmed, else: info}
     scope:
@@ -191,7 +192,7 @@ findings:
     let:
       name: 's.process == "" ? "the server" : s.process'
     where: >-
-      !expect.failing.exists(one, one == ":" + string(s.port)) && !failing_flows.full_servers.exists(o,
+      !expect.failing.covers("", s.port) && !failing_flows.full_servers.exists(o,
       o.netns == s.netns && o.port == s.port && (o.accepted % 50 == 0 || o.accepted % 32 == 0))
     when: s.closed > 0
     # Servers turn scanners away on purpose, so it takes a logged reason, or an internal client that nearly always fails.
@@ -231,10 +232,14 @@ findings:
       failing_flows.logs_not_read == "" ? failing_flows.logged_errors : failing_flows.logs_denied
       ? not_applicable(failing_flows.logs_not_read) : unknown(failing_flows.logs_not_read)
     as: l
-    # A failing flow says more than the error that it causes, and the flow's finding knows what is expected to fail.
+    let:
+      named: destinations_in(l.message)
+      addresses: named.filter(d, !d.startsWith(":"))
+    # A failing flow says more than the error that it causes, unless the error is about another address.
     where: >-
-      !expect.failing.exists(one, l.message.contains(one)) && !failing_flows.flows.exists(f, f.direction == "outbound"
-      && (f.confirmed || expect.failing.exists(one, one in [f.to, ":" + string(f.port), f.to + ":" + string(f.port)])))
+      !named.exists(d, expect.failing.covers(d)) && !failing_flows.flows.exists(f, f.direction == "outbound"
+      && (f.confirmed || expect.failing.covers(f.to, f.port))
+      && (size(addresses) == 0 || addresses.covers(f.to, f.port)))
     when: l.count > 0
     severity: warning
     scope: {log: l.log}
@@ -374,7 +379,7 @@ findings:
         small (net.ipv4.tcp_rmem or SO_RCVBUF)", "buffer": "this host's send buffer is small (net.ipv4.tcp_wmem or
         SO_SNDBUF)"}[t.limit]
       name: 't.process == "" ? t.netns_label : t.process'
-    where: '!expect.failing.exists(one, one in [peer, t.peer, ":" + string(t.port)])'
+    where: '!expect.failing.covers(t.peer, t.port)'
     when: t.bytes_per_second > 0.0
     severity: warning
     scope: {netns: t.netns, peer: t.peer, port: t.port}

@@ -503,7 +503,7 @@ rp-filter-drops:
 peer-silent:
   given: {expect.failing: []}
   pairs:
-    - {p: {client: false, seconds: X}, 29.9: healthy, 30.0: warning}
+    - {p: {client: false, address: 192.0.2.9, port: 5432, seconds: X}, 29.9: healthy, 30.0: warning}
 
 # traffic
 server-turns-clients-away:

@@ -8,7 +8,8 @@ from typing import Any
 
 from cel_expr_python import cel
 
-from bot.core.errors import suggest_name
+from bot.core.errors import RequestError, suggest_name
+from bot.core.hosts.destination import find_destinations, parse_destination, read_destination
 from bot.core.numbers import round_as_spoken
 from bot.core.visit.probe import NoEvidence, NotApplicable
 
@@ -112,6 +113,14 @@ def _count_repeats(items: Sequence[Any]) -> Sequence[str]:
     return [item if count == 1 else f"{item} ({count} times)" for item, count in counts.most_common()]
 
 
+def _covers_destination(patterns: Sequence[Any], address: str, port: int = 0) -> bool:
+    seen = read_destination(address, port)
+    try:
+        return any(parse_destination(str(pattern)).covers(seen) for pattern in patterns)
+    except RequestError as error:
+        raise NoEvidence(f"covers(): {error}") from None
+
+
 def _compare_numbers(pick: Callable[[Any, Any], Any]) -> Callable[[Any, Any], Any]:
     def choose(a: Any, b: Any) -> Any:
         return float(pick(a, b)) if isinstance(a, float) or isinstance(b, float) else pick(a, b)
@@ -211,5 +220,20 @@ FUNCTIONS: tuple[CelFunction, ...] = (
         _join_items,
         member=True,
         arguments='", "',
+    ),
+    CelFunction(
+        "covers",
+        "whether a listed address, network or port matches this destination; the port may be part of the address",
+        (((_LIST, _STRING, _INT), cel.Type.BOOL), ((_LIST, _STRING), cel.Type.BOOL)),
+        _covers_destination,
+        member=True,
+        arguments="address, port",
+    ),
+    CelFunction(
+        "destinations_in",
+        'the destinations that a log message names: ["10.0.0.9:443"]; for a host name only its port, ":443"',
+        (((_STRING,), cel.Type.List(_STRING)),),
+        lambda text: [str(destination) for destination in find_destinations(text)],
+        arguments="text",
     ),
 )

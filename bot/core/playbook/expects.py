@@ -14,6 +14,7 @@ from typing import Any
 from pydantic import BaseModel, ConfigDict, create_model
 
 from bot.core.errors import RequestError
+from bot.core.hosts.destination import parse_destination
 from bot.core.hosts.expected import EXPECTED_SECTIONS
 from bot.core.hosts.host import Inventory
 from bot.core.playbook.file_format import WORD, ExpectSpec, ParamSpec, PlaybookSpec
@@ -25,6 +26,7 @@ from bot.core.playbook.playbook import Playbook
 from bot.core.visit.probe import Unknown
 
 EXPECT = "expect"
+DESTINATION = "destination"
 _LABEL_READ = re.compile(
     r"\bhost\.labels(?:\.([A-Za-z_]\w*)\b(?!\s*\()|\[\s*[\"']([^\"']+))|[\"']([^\"']+)[\"']\s+in\s+host\.labels\b"
 )
@@ -42,9 +44,10 @@ def expect_model(specs: Mapping[str, ExpectSpec]) -> type[BaseModel]:
 
 
 def _type_of(spec: ExpectSpec) -> Any:
+    item = str if spec.of == DESTINATION else TYPES[spec.of]
     if spec.type == "list":
-        return GenericAlias(list, (TYPES[spec.of],))
-    return GenericAlias(dict, (str, TYPES[spec.of])) if spec.type == "map" else TYPES[spec.type]
+        return GenericAlias(list, (item,))
+    return GenericAlias(dict, (str, item)) if spec.type == "map" else TYPES[spec.type]
 
 
 def convert_expected(name: str, spec: ExpectSpec, given: Any) -> Any:
@@ -63,6 +66,11 @@ def convert_expected(name: str, spec: ExpectSpec, given: Any) -> Any:
 def _convert_item(name: str, spec: ExpectSpec, kind: Any, given: Any) -> Any:
     if given is None or isinstance(given, Mapping | list | tuple):
         raise RequestError(f"{name}: must be of type {kind}, not {given!r}"[:200])
+    if kind == DESTINATION:
+        try:
+            return str(parse_destination(str(given)))
+        except RequestError as error:
+            raise RequestError(f"{name}: {error}") from None
     return convert_parameter(name, ParamSpec(type=kind, min=spec.min, max=spec.max, choices=spec.choices), given)
 
 
@@ -86,11 +94,16 @@ def check_same_types(specs: Sequence[PlaybookSpec], index: int) -> Iterator[Play
         path = ("expects", name)
         for number, other in enumerate(specs[:index]):
             there = other.expects.get(name)
-            if there is not None and (there.type, there.of) != (own.type, own.of):
+            if there is not None and (there.type, _type_name(there.of)) != (own.type, _type_name(own.of)):
                 kind = f"a {there.type} of type {there.of}" if there.type in {"list", "map"} else there.type
                 what = f'playbook "{other.name}" declares {name} as {kind}: use that type or rename it'
                 yield PlaybookError(path, what, beside=(number, path))
                 break
+
+
+def _type_name(kind: str) -> str:
+    """A playbook may read a list of destinations as strings, as all playbooks did before that type existed."""
+    return "string" if kind == DESTINATION else kind
 
 
 def list_keys_read(spec: PlaybookSpec) -> frozenset[str]:

@@ -46,8 +46,8 @@ class ExpectSpec(FrozenModel):
 
     type: Literal["integer", "string", "number", "boolean", "duration", "list", "map"]
     """The type. Write a duration as `30s`; expressions see it in seconds."""
-    of: Literal["integer", "string", "number", "boolean", "duration"] = "string"
-    """The type of the values in a list or map."""
+    of: Literal["integer", "string", "number", "boolean", "duration", "destination"] = "string"
+    """The type of the values in a list or map. A destination is an address, a network, a port, or ADDRESS:PORT."""
     about: str = ""
     """A short description."""
     default: Any = None

@@ -1,0 +1,124 @@
+"""Parses and matches destinations: an address or a network, a port, or both.
+
+`expect.failing`, silences and expected findings all match through this module. Addresses are compared by value, so any
+spelling of an IPv6 address matches, and 10.0.0.2 never matches 10.0.0.25.
+"""
+
+import ipaddress
+import re
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import lru_cache
+
+from bot.core.errors import RequestError
+from bot.core.text import sanitize_text
+
+Network = ipaddress.IPv4Network | ipaddress.IPv6Network
+
+FORMS = "ADDRESS, ADDRESS:PORT, NETWORK/PREFIX or PORT, such as 192.0.2.9:5432, [2001:db8::9]:443 or 192.0.2.0/24"
+_LAST_PORT = 65535
+_IPV4_MAPPED_PREFIX = 96
+_SPELLINGS = (
+    re.compile(r"(?:\*?:)?(?P<port>[0-9]+)"),
+    re.compile(r"\[(?P<network>[^\]]+)\](?::(?P<port>[0-9]+))?"),
+    re.compile(r"(?P<network>[0-9.]+(?:/[0-9]+)?):(?P<port>[0-9]+)"),
+    re.compile(r"(?P<network>[^/]+/[0-9]+):(?P<port>[0-9]+)"),
+    re.compile(r"(?P<network>.+)"),
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Destination:
+    """In a pattern, a missing part matches anything. In an observed destination, it is unknown."""
+
+    network: Network | None = None
+    port: int | None = None
+
+    def __str__(self) -> str:
+        if self.network is None:
+            return f":{self.port}"
+        place = str(self.network.network_address if self.network.num_addresses == 1 else self.network)
+        if self.port is None:
+            return place
+        return f"[{place}]:{self.port}" if ":" in place else f"{place}:{self.port}"
+
+    def covers(self, seen: "Destination") -> bool:
+        if self.port is not None and self.port != seen.port:
+            return False
+        if self.network is None:
+            return True
+        return (
+            seen.network is not None
+            and seen.network.network_address in self.network
+            and seen.network.prefixlen >= self.network.prefixlen
+        )
+
+
+@lru_cache(maxsize=4096)
+def parse_destination(text: str) -> Destination:
+    """Raises RequestError that says what is wrong."""
+    shown = sanitize_text(text, 80)
+    found = next((match for spelling in _SPELLINGS if (match := spelling.fullmatch(text.strip()))), None)
+    parts = found.groupdict() if found else {"network": ""}
+    address, digits = parts.get("network"), parts.get("port")
+    try:
+        network = None if address is None else _parse_network(address)
+        port = None if digits is None else int(digits)
+    except ValueError as error:
+        if str(error).endswith("has host bits set"):
+            meant = ipaddress.ip_network(str(address), strict=False)
+            raise RequestError(f'"{shown}" has host bits set: write the network {meant}, or one address') from None
+        raise RequestError(f'"{shown}" is not a destination: use {FORMS}') from None
+    if port is not None and not 1 <= port <= _LAST_PORT:
+        raise RequestError(f'"{shown}" has an invalid port: use 1 to {_LAST_PORT}')
+    return Destination(network, port)
+
+
+def _parse_network(text: str) -> Network:
+    # The zone (fe80::1%eth0) is ignored, because most kernel tables do not report it.
+    network = ipaddress.ip_network(re.sub(r"%[^/]+", "", text))
+    if isinstance(network, ipaddress.IPv6Network) and (mapped := network.network_address.ipv4_mapped):
+        return ipaddress.IPv4Network((mapped, network.prefixlen - _IPV4_MAPPED_PREFIX))
+    return network
+
+
+def read_destination(address: str, port: int = 0) -> Destination:
+    """An observed destination. `address` may include the port. A part that is not valid is unknown."""
+    seen = Destination()
+    with suppress(RequestError):
+        seen = parse_destination(address)
+    return Destination(seen.network, port or seen.port)
+
+
+_IPV4 = r"[0-9]{1,3}(?:\.[0-9]{1,3}){3}"
+_IPV6 = rf"(?:[0-9a-f]{{0,4}}:){{2,7}}(?:{_IPV4}|[0-9a-f]{{0,4}})"
+_IN_TEXT = re.compile(
+    rf"""
+    (?P<source>\b(?:client:?|host:|server:|referrer:)\s["\[]?(?:https?://)?)?
+    (?:
+        (?:\[(?P<bracketed>{_IPV6}|{_IPV4})\] | (?<![\w.])(?P<bare>{_IPV4}|(?<!:){_IPV6})(?!\w|\.[0-9]))
+        (?:["')]*(?:[:\#]|,?\sport[\s=]|(?<=['"]),\s)(?P<port>[0-9]{{1,5}})\b)?
+        | (?<![\w.-])[a-z][a-z0-9.-]{{0,252}}:(?P<named_port>[0-9]{{1,5}})(?![\w.]\w|\w|:[0-9a-f:])
+    )
+    (?P<arrow>->)?
+    """,
+    re.IGNORECASE | re.VERBOSE,
+)
+
+
+def find_destinations(text: str) -> list[Destination]:
+    """The destinations that a log message names. For `db.internal:5432`, only the port is known.
+
+    Addresses that the message marks as the client or the logging server (`client: A`, `A->B`) are skipped.
+    """
+    found = []
+    for match in _IN_TEXT.finditer(text):
+        if match["source"] or match["arrow"]:
+            continue
+        seen = read_destination(
+            match["bracketed"] or match["bare"] or "", int(match["port"] or match["named_port"] or 0)
+        )
+        is_time_or_mac = seen.network is None and not match["named_port"]
+        if not is_time_or_mac:
+            found.append(seen)
+    return found
