@@ -15,15 +15,20 @@ findings:
       large: '"large" in p.answered && p.answered["large"]'
       # If ping is filtered, the evidence is a smaller segment that arrived after full-size ones were lost three times.
       skipped: hanging.exists(c, c.sacked > 0)
-      # On a server with many clients, a few always disappear in the middle of a response.
+      # A black hole would have stopped the first full-sized segment.
+      vanished: size(hanging) > 0 && hanging.all(c, c.large_acknowledged)
+      # On a server with many clients, a few always disappear before the first response arrives.
       usual: >-
-        10 * tcp_retransmits.connections.filter(c, c.netns == p.netns && c.tries >= 3).size() <
+        10 * tcp_retransmits.connections.filter(c, c.netns == p.netns && c.tries >= 3 && !c.large_acknowledged).size() <
         counter(p.netns, "CurrEstab")
     # Both ping sizes were sent twice, in the same second and through the same next hop.
     when: >-
-      !large && (small ? !p.answered["large"] : usual ? not_applicable("only a few of many connections are stalled, and
-      their peers do not answer ping, so they have probably gone away") : skipped || unknown(p.address + " does not
-      answer ping, so it may be down, or only large packets may be lost"))
+      !large && (small ? !p.answered["large"]
+      : vanished ? not_applicable("the peers received large packets before they stopped responding, so they have probably
+      gone away")
+      : usual ? not_applicable("only a few of many connections are stalled, and their peers do not answer ping, so they
+      have probably gone away")
+      : skipped || unknown(p.address + " does not answer ping, so it may be down, or only large packets may be lost"))
     whole: false
     severity:
       critical: small
@@ -84,6 +89,7 @@ findings:
         say: This also helps the connections that are already stalled, and applies to both IPv4 and IPv6.
     looks_like:
       - "If small packets get no reply either, the peer is down. When ping is filtered, netdiag reports a black hole only if the peer has acknowledged a later, smaller segment."
+      - "A client that loses its network during a download is not reported, because it has already acknowledged large packets."
       - "Random packet loss is unlikely to trigger this finding, because netdiag tests twice with both small and large packets."
       - If the ICMP errors get through, the kernel learns the path MTU and connections do not stall.
     sources:

@@ -52,6 +52,8 @@ class Retransmitting(InNamespace):
     """Path MTU that the kernel assumes, in bytes. Computed from `mss` if `ss` is too old to print it."""
     sacked: int = 0
     """Segments that the peer has selectively acknowledged (SACK)."""
+    large_acknowledged: bool = False
+    """Whether the peer has acknowledged full-sized segments on this connection."""
 
 
 class Path(InNamespace):
@@ -89,7 +91,7 @@ SCRIPT = (
 
 _ROW = re.compile(
     r"row (\d{1,20}) ([A-Z0-9-]{1,20}) (\d{1,12}) (\S{3,90}) (\S{3,90}) (\d{1,6}) (\d{1,12}) (\d{1,6}) (\d{1,9})"
-    r"(?: (\d{1,9}))?"
+    r"(?: (\d{1,9}))?(?: ([01]))?"
 )
 _ECHO = re.compile(r"echo (\d{1,20}) ([0-9A-Fa-f:.]{3,50}(?:%\S{1,32})?) (\d{1,9}) (\d{1,3})")
 _MORE = re.compile(r"more (\d{1,20}) (\d{1,12})")
@@ -149,6 +151,7 @@ def _build_connection(row: "re.Match[str]", labels: Mapping[str, str]) -> Retran
         mss=parse_number(row[8]),
         pmtu=parse_number(row[9]),
         sacked=parse_number(row[10] or "0"),
+        large_acknowledged=row[11] == "1",
     )
 
 

@@ -285,7 +285,7 @@ backlog-capped:
 pmtu-black-hole:
   given:
     p: {netns: ns, address: 10.0.0.2, answered: {}}
-    tcp_retransmits.connections: [&stalled {netns: ns, peer_address: 10.0.0.2, tries: 3, sacked: 1}]
+    tcp_retransmits.connections: [&stalled {netns: ns, peer_address: 10.0.0.2, tries: 3, sacked: 1, large_acknowledged: false}]
     counter(CurrEstab): 10
   pairs:
     - {counter(CurrEstab): X, 10: warning, 11: not applicable}

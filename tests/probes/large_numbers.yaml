@@ -170,8 +170,8 @@
 - program: 'print "row", id'
   vars: {id: <N>, shown: 9}
   input: "ESTAB 0 <N> a:1 b:2 timer:(on,1sec,3)\n mss:1448 pmtu:1500 bytes_sent:<N> retrans:1/<N>"
-  output: row <N> ESTAB <N> a:1 b:2 3 <N> 1448 1500 0
-- {program: 'print peer ","', input: "row <N> ESTAB <N> a:1 b:2 3 <N> 1448 1500 0", output: "b,1500"}
+  output: row <N> ESTAB <N> a:1 b:2 3 <N> 1448 1500 0 0
+- {program: 'print peer ","', input: "row <N> ESTAB <N> a:1 b:2 3 <N> 1448 1500 0 0", output: "b,1500"}
 - program: function tracked_flows_row
   vars: {short: 30, long: 120, hint: 1, most: 9}
   input: ipv4 2 udp 17 29 src=a dst=b sport=1 dport=53 packets=<N> bytes=<N> [UNREPLIED] src=c dst=a sport=53 dport=1
