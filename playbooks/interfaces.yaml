@@ -325,7 +325,8 @@ findings:
     title: NIC checksum offload is faulty
     let:
       said: kernel_log.events.filter(e, e.kind == "checksum")
-    when: said.exists(e, e.last_seconds_ago < 3600.0)
+    when: said.exists(e, e.last_seconds_ago < max(3600.0, host.log_seconds))
+    age: said[0].last_seconds_ago
     severity: warning
     evidence:
       lines: said.map(e, e.count).sum()

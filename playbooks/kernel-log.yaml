@@ -4,7 +4,7 @@ about: Has the kernel recently logged problems that the counters no longer show?
 params:
   recent:
     type: duration
-    about: maximum age of a log message
+    about: how far back the log is searched if the previous visit is more recent, or there is none
     default: 10m
 probes: [kernel_log, clock, kernel_tables]
 
@@ -18,7 +18,8 @@ findings:
         e.kind == "conntrack-full" ? "the conntrack table" : e.kind == "neighbour-overflow" ? "the neighbour table" :
         e.kind == "tw-overflow" ? "the TIME_WAIT table" : "the route cache"
     where: e.kind in ["conntrack-full", "neighbour-overflow", "tw-overflow", "route-cache-full"]
-    when: e.last_seconds_ago < double(params.recent)
+    when: e.last_seconds_ago < max(double(params.recent), host.log_seconds)
+    age: e.last_seconds_ago
     severity:
       # Skipping TIME_WAIT rarely causes problems.
       warning: e.kind != "tw-overflow"
@@ -53,7 +54,7 @@ findings:
         run: sysctl -a -r 'nf_conntrack_(count|max)$|default.gc_thresh3|max_tw_buckets|ipv6.route.max_size'
     looks_like:
       - A table that is full right now is reported, with a fix, as `conntrack-full` or `neighbour-table-overflow`.
-      - "By default, overflows older than 10 minutes are ignored."
+      - "Overflows are ignored if they are older than both the previous visit and, by default, 10 minutes."
     sources:
       - "\"table full, dropping packet\" in linux net/netfilter/nf_conntrack_core.c"
       - "\"neighbor table overflow\" in linux net/core/neighbour.c"
@@ -63,7 +64,8 @@ findings:
     each: 'kernel_tables.machine ? kernel_log.events : not_applicable("a container has no kernel log of its own")'
     as: e
     where: e.kind == "syn-flood"
-    when: e.last_seconds_ago < 3600.0
+    when: e.last_seconds_ago < max(3600.0, host.log_seconds)
+    age: e.last_seconds_ago
     severity: info
     scope:
       port: e.port
@@ -97,7 +99,8 @@ findings:
     each: 'kernel_tables.machine ? kernel_log.events : not_applicable("a container has no kernel log of its own")'
     as: e
     where: e.kind == "own-address"
-    when: e.last_seconds_ago < double(params.recent)
+    when: e.last_seconds_ago < max(double(params.recent), host.log_seconds)
+    age: e.last_seconds_ago
     severity: warning
     scope:
       interface: e.device
@@ -131,7 +134,8 @@ findings:
     each: 'kernel_tables.machine ? kernel_log.events : not_applicable("a container has no kernel log of its own")'
     as: e
     where: e.kind == "duplicate-address"
-    when: e.last_seconds_ago < 3600.0
+    when: e.last_seconds_ago < max(3600.0, host.log_seconds)
+    age: e.last_seconds_ago
     severity: warning
     scope:
       interface: e.device
@@ -201,8 +205,10 @@ findings:
     title: Hung tasks
     let:
       hung: >-
-        kernel_log.events.filter(e, e.kind == "task-hung" && e.last_seconds_ago < double(params.recent))
+        kernel_log.events.filter(e, e.kind == "task-hung"
+        && e.last_seconds_ago < max(double(params.recent), host.log_seconds))
     when: 'kernel_tables.machine ? hung.size() > 0 : not_applicable("a container has no kernel log of its own")'
+    age: hung[0].last_seconds_ago
     severity: warning
     evidence:
       tasks: hung.map(e, e.subject).take(10)
@@ -278,8 +284,10 @@ findings:
     title: OOM killer terminated a process
     let:
       killed: >-
-        kernel_log.events.filter(e, e.kind == "oom-kill" && e.last_seconds_ago < double(params.recent))
+        kernel_log.events.filter(e, e.kind == "oom-kill"
+        && e.last_seconds_ago < max(double(params.recent), host.log_seconds))
     when: 'kernel_tables.machine ? killed.size() > 0 : not_applicable("a container has no kernel log of its own")'
+    age: killed[0].last_seconds_ago
     severity: warning
     evidence:
       processes: killed.map(e, e.subject).take(10)
@@ -315,7 +323,8 @@ findings:
     each: 'kernel_tables.machine ? kernel_log.events : not_applicable("a container has no kernel log of its own")'
     as: e
     where: e.kind == "martian"
-    when: e.last_seconds_ago < double(params.recent)
+    when: e.last_seconds_ago < max(double(params.recent), host.log_seconds)
+    age: e.last_seconds_ago
     severity: info
     scope:
       interface: e.device

@@ -12,7 +12,7 @@ findings:
       # The log can cover weeks, so the count is scaled to a rate per 10 minutes.
       written: >-
         kernel_log.events.filter(e, e.kind == "link-down" && e.device == l.name &&
-        e.last_seconds_ago < 600.0
+        e.last_seconds_ago < max(600.0, host.log_seconds)
         && double(e.count) * 600.0 / max(600.0, e.first_seconds_ago - e.last_seconds_ago) >= 2.0)
       seen_now: >-
         l.carrier_changes == null ? not_applicable("this kernel does not count carrier changes")
@@ -20,6 +20,7 @@ findings:
     # Host-side veth interfaces go up and down with their containers.
     where: l.physical || l.master == ""
     when: written.size() > 0 || seen_now
+    age: 'seen_now ? null : written[0].last_seconds_ago'
     severity: warning
     scope:
       interface: l.name

@@ -178,9 +178,10 @@ findings:
     as: l
     let:
       said: >-
-        kernel_log.events.filter(e, e.kind == "tcp-out-of-memory" && e.last_seconds_ago < 600.0)
+        kernel_log.events.filter(e, e.kind == "tcp-out-of-memory" && e.last_seconds_ago < max(600.0, host.log_seconds))
         .map(e, e.last_seconds_ago)
     when: sockstat.tcp_mem_pages < l.tcp_pressure && size(said) > 0
+    age: said[0]
     severity: info
     scope: {}
     evidence:
@@ -189,11 +190,11 @@ findings:
       pages_allowed: l.tcp_max
     say: TCP ran out of memory {said.take(1).sum()} s ago, but has recovered
     because: >-
-      The kernel logged a TCP out-of-memory message within the last ten minutes. Either the cause was fixed, or
-      something is filling TCP's memory in bursts.
+      The kernel recently logged a TCP out-of-memory message. Either the cause was fixed, or something is
+      filling TCP's memory in bursts.
     harm: no impact now; TCP ran out of memory minutes ago
-    relief: TCP has not run out of memory for ten minutes
-    short: TCP reached its memory limit (tcp_mem) within the last ten minutes.
+    relief: TCP has not run out of memory again
+    short: TCP recently reached its memory limit (tcp_mem).
     units:
       seconds_ago: {label: Most recent, unit: seconds ago}
       pages: {label: In use now, unit: pages}

@@ -240,9 +240,10 @@ findings:
     let:
       said: >-
         kernel_log.events.filter(e, e.kind in ["tx-timeout", "tx-hang"] && e.device == l.name &&
-        e.last_seconds_ago < 600.0).map(e, e.text)
+        e.last_seconds_ago < max(600.0, host.log_seconds))
     where: l.physical
     when: l.tx_timeouts_new > 0 || size(said) > 0
+    age: 'l.tx_timeouts_new > 0 ? null : said[0].last_seconds_ago'
     severity:
       critical: l.tx_timeouts_new > 0
       else: warning
@@ -252,7 +253,7 @@ findings:
       timeouts_in_window: l.tx_timeouts_new
       timeouts_since_load: l.tx_timeouts
       driver: l.driver
-      said: 'said.take(3).join("; ")'
+      said: 'said.take(3).map(e, e.text).join("; ")'
     say: "{l.name} ({l.driver}): the TX watchdog found a stuck transmit queue ({l.tx_timeouts} timeouts so far)"
     because: >-
       The NIC did not complete a transmission within the watchdog timeout, so the driver reset it. Likely causes are a

@@ -60,7 +60,7 @@ def substitute(value: Any, number: float) -> Any:
 
 
 def build_variables(given: Mapping[str, Any], number: float) -> dict[str, Any]:
-    variables: dict[str, Any] = {"id": NETNS}
+    variables: dict[str, Any] = {"id": NETNS, "host": {"log_seconds": 0.0}}
     for key, value in given.items():
         function, _, name = key.removesuffix(")").partition("(")
         *parents, last = (*FUNCTIONS[function], name) if name else key.split(".")

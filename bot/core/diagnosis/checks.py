@@ -20,6 +20,9 @@ from bot.core.visit.snapshot import ProbeOutcome, Snapshot
 _NONE: Mapping[str, Computed] = MappingProxyType({})
 _EACH_WEIGHT = 5_000_000
 """The size limit for a check's list. The probes already bound the size of the facts."""
+_MAX_LOG_SECONDS = 86_400.0
+_LOG_OVERLAP = 60.0
+"""A log is read at some point during a visit, so the search reaches a little beyond the previous one."""
 
 
 @dataclass(frozen=True)
@@ -99,11 +102,13 @@ class PlainFacts:
 
     @cached_property
     def newest(self) -> VariableValues:
+        ago = self.previous_seconds_ago
         host = {
             "name": self.host,
             "labels": dict(self.labels),
             "groups": list(self.groups),
-            "previous_visit_seconds_ago": self.previous_seconds_ago,
+            "previous_visit_seconds_ago": ago,
+            "log_seconds": 0.0 if ago is None else min(ago + _LOG_OVERLAP, _MAX_LOG_SECONDS),
         }
         values: dict[str, Any] = {HOST: host}
         missing: dict[str, Unknown] = {}

@@ -49,6 +49,12 @@ class Fact:
 GIVEN: tuple[Fact, ...] = (
     Fact("host.name", "string", "", "The host's name in the inventory."),
     Fact("host.labels.NAME", "string", "", 'A host label, or "" if unset. Test with `"NAME" in host.labels`.'),
+    Fact(
+        "host.log_seconds",
+        "double",
+        "seconds",
+        "How far back to search a log to reach the previous visit: at most a day, and 0 without one.",
+    ),
     Fact("host.groups", "list of strings", "", "The host's inventory groups."),
     Fact("params.NAME", "as declared", "", "A parameter of the run, declared under `params`."),
     Fact("expect.NAME", "as declared", "", "An expected value from the inventory, declared under `expects`."),

@@ -25,6 +25,8 @@ class Host(BaseModel):
     labels: dict[str, str]
     groups: list[str]
     previous_visit_seconds_ago: Annotated[float | None, NONE]
+    log_seconds: float
+    """How far back logs are searched to reach the previous visit: at most a day, and 0 without one."""
 
 
 def other_host_model(facts: Mapping[str, type[Facts]]) -> type[BaseModel]:
