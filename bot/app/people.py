@@ -86,6 +86,8 @@ async def list_open_business(settings: Settings, policy: Policy, person: str) ->
     told = [line for record in changes for line in _describe_change(record, person)]
     told += [
         f"their silence {one.id} on {one.hosts} lasts until {format_utc(one.until)}: netdiag silence end {one.id}"
+        if not one.is_expected
+        else f"their expected finding {one.id} on {one.hosts} has no end: netdiag expected remove {one.id}"
         for one in silences
         if find_person(policy, one.owner) == person
     ]

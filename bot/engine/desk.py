@@ -3,6 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from functools import partial
 from typing import Any, TypeVar
 
@@ -14,6 +15,8 @@ from bot.core.change.kill_switch import KillSwitchDecision, Standstill
 from bot.core.change.policy import find_person
 from bot.core.change.wish import ChangeWish
 from bot.core.errors import ConfigError, RequestError
+from bot.core.faults.expected import set_aside_expected
+from bot.core.faults.silence import Silence
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.selector import select_hosts
 from bot.core.path.answer import PathReport
@@ -48,7 +51,7 @@ from bot.engine.diagnosis.run import (
     record_run,
     shorten_names,
 )
-from bot.engine.faults.history import FaultHistory, checked_scope
+from bot.engine.faults.history import FaultHistory, checked_scope, set_aside_on_hosts
 from bot.engine.path.addresses import AddressBook
 from bot.engine.path.expected import ExpectedPaths
 from bot.engine.path.service import PathService
@@ -87,6 +90,8 @@ class DeskService:
         nodes = replace(ask, target=await self._find_nodes(ask.target))
         task = replace(plan_run(files.inventory, files.playbooks, nodes, run, ask.begun or self.clock.now()), ask=ask)
         held = await self._hold_reason(task.hosts, ask.actor)
+        now = self.clock.now()
+        silences = await self._read_silences(now)
 
         history = self.annals.history if self.annals else None
         paths = ExpectedPaths.of(files._paths, self.journal, history, task)
@@ -97,6 +102,7 @@ class DeskService:
                 return report
             quotes[host.name] = seen.quotes
             report = await paths.find_causes(host, report)
+            report = set_aside_expected(report, host, silences, task.playbooks, now)  # so that they get no fix
             if history is not None:
                 report = await ConfigHistory(self.observer, history, self.journal).add_evidence(host, report)
             proposals = await propose_offers(
@@ -108,6 +114,7 @@ class DeskService:
             return report
 
         hosts = await read_hosts(paths, task, tell, at_once=self.concurrency, each=each)
+        hosts = set_aside_on_hosts(task, hosts, silences, now)  # again, for the findings that compare hosts
         report = build_report(task, hosts, self.clock.now())
         await record_run(self.journal, ask, report)
         if self.annals is not None:
@@ -117,6 +124,12 @@ class DeskService:
                 report = report.model_copy(update={"still_open": left})
         # Quoted lines are added last, so that nothing that is stored or posted has them.
         return add_quoted_lines(report, quotes) if ask.quote_logs else report
+
+    async def _read_silences(self, now: datetime) -> Sequence[Silence]:
+        """Without the store, a diagnosis still runs, and reports the expected findings like any other."""
+        with suppress(JournalDown):
+            return await self.annals.history.silences(now=now) if self.annals else ()
+        return ()
 
     async def _find_nodes(self, target: str) -> str:
         return await self.observer.kubernetes.resolve_target(target) if self.observer.kubernetes else target

@@ -113,7 +113,10 @@ class TimelineReader:
             if any(selector_includes(silence.hosts, host) for host in hosts.values()):
                 who = _name_person(policy, silence.owner)
                 what = f"{name_findings(silence.findings, names)} on {silence.hosts}"
-                told = f"{what} is silenced until {format_utc(silence.until, now)}"
+                state = (
+                    "marked as expected" if silence.is_expected else f"silenced until {format_utc(silence.until, now)}"
+                )
+                told = f"{what} is {state}"
                 yield f"{told} by {who}: {silence.why}"
         for pause in await self.history.pauses(now=now):
             if self._swept(pause.sweep, tuple(hosts.values())):

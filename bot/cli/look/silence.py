@@ -16,6 +16,7 @@ from bot.cli.options import (
     run_on_store,
 )
 from bot.core.durations import parse_duration
+from bot.core.faults.finding_selector import join_words
 from bot.core.faults.silence import Silence, SilenceRequest
 from bot.core.people import name_actor
 from bot.core.timestamps import format_timestamp, format_utc
@@ -34,14 +35,20 @@ def add(
     inventory: InventoryOption = None,
     playbooks: PlaybooksOption = None,
     state: StateOption = None,
+    subject: Annotated[
+        list[str] | None,
+        typer.Argument(metavar="[KEY=VALUE]...", help="Limits it to one destination, rule or interface."),
+    ] = None,
 ) -> None:
     """Silence findings on hosts temporarily.
 
     Sweeps keep checking, and report any finding that is still open when the silence expires.
 
-    Example: netdiag silence add node-3 rp-filter-drops --for 2h --reason "moving cables"
+    Examples:
+      netdiag silence add node-3 rp-filter-drops --for 2h --reason "moving cables"
+      netdiag silence add web-1 connections-failing to=192.0.2.0/24 --for 1d --reason "rack move"
     """
-    wanted = SilenceRequest(target, finding, int(parse_duration(span)), reason)
+    wanted = SilenceRequest(target, join_words([finding, *(subject or ())]), int(parse_duration(span)), reason)
     added = run_on_store(
         lambda app, user: app.silences().add(wanted, user), inventory=inventory, playbooks=playbooks, state=state
     )
@@ -60,7 +67,7 @@ def list_silences(
     Example: netdiag silence list
     """
     active = run_on_store(lambda app, _: app.silences().list(), inventory=inventory, playbooks=playbooks, state=state)
-    _print_silences(active, output)
+    _print_silences([one for one in active if not one.is_expected], output)
 
 
 @silence.command()
@@ -83,7 +90,7 @@ def end(
 
 def _print_silences(silences: Sequence[Silence], output: Format) -> None:
     if output is Format.JSON:
-        terminal.print_json([_silence_document(part) for part in silences])
+        terminal.print_json([silence_document(part) for part in silences])
         return
     table = terminal.create_table("id", "hosts", "findings", "until", "owner", "reason")
     for part in silences:
@@ -92,7 +99,7 @@ def _print_silences(silences: Sequence[Silence], output: Format) -> None:
     terminal.stdout().print(table if silences else "no active silences")
 
 
-def _silence_document(part: Silence) -> dict[str, str | None]:
+def silence_document(part: Silence) -> dict[str, str | None]:
     return {
         "id": part.id,
         "hosts": part.hosts,
@@ -100,6 +107,6 @@ def _silence_document(part: Silence) -> dict[str, str | None]:
         "owner": part.owner,
         "why": part.why,
         "begun": format_timestamp(part.begun),
-        "until": format_timestamp(part.until),
+        "until": None if part.is_expected else format_timestamp(part.until),
         "ended": format_timestamp(part.ended) if part.ended is not None else None,
     }

@@ -77,6 +77,8 @@ SENTENCES: Mapping[str, tuple[str, ...]] = {
     "LogOpened": ("the audit log was created",),
     "SilenceAdded": ("{WHO} silenced {findings} on {hosts} until {until:time}", _WHY),
     "SilenceEnded": ("{WHO} ended the silence on {findings} for {hosts}",),
+    "ExpectedAdded": ("{WHO} marked {findings} on {hosts} as expected", _WHY),
+    "ExpectedRemoved": ("{WHO} removed {findings} on {hosts} from the expected findings",),
     "SilenceRefused": ("{WHO} could not add a silence", ": {reason}"),
     "SweepPaused": ("{WHO} paused sweep {sweep} until {until:time}", _WHY),
     "SweepResumed": ("{WHO} resumed sweep {sweep}",),

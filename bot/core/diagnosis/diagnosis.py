@@ -61,10 +61,10 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
             if left_out:
                 unkept[rule.id] = left_out
     coverage = tuple(_explain_coverage(probe, snapshot) for probe in required_by_playbooks(chosen))
-    ordered = _sort_findings(_link_root_causes(results.findings, chosen))
+    ordered = sort_findings(_link_root_causes(results.findings, chosen))
     return HostReport(
         host=snapshot.host,
-        status=_overall_status(ordered, results.undecided, coverage, chosen),
+        status=overall_status(ordered, results.undecided, coverage, chosen),
         findings=tuple(ordered),
         coverage=coverage,
         undecided=tuple(results.undecided),
@@ -99,7 +99,7 @@ def add_cross_host_findings(
         for check in (check for check in playbook.checks if check.across):
             bound = bind_parameters(playbook, params)
             results.add(playbook, check, evaluate_across_hosts(check, here.expected_by(playbook), index, bound))
-    ordered = _sort_findings(_link_root_causes([*report.findings, *results.findings], chosen))
+    ordered = sort_findings(_link_root_causes([*report.findings, *results.findings], chosen))
     alone = index.is_alone(here)
     # Diagnosing the whole group would not resolve these.
     unread = {qualify_reason(part.probe, part.reason) for part in report.coverage if part.reason}
@@ -111,7 +111,7 @@ def add_cross_host_findings(
     )
     return report.model_copy(
         update={
-            "status": _overall_status(ordered, undecided, report.coverage, chosen),
+            "status": overall_status(ordered, undecided, report.coverage, chosen),
             "findings": tuple(ordered),
             "undecided": undecided,
             "healthy": share_equal((*report.healthy, *results.healthy)),
@@ -280,7 +280,7 @@ def _cover_probe(probe: str, state: str, reason: str | None, unseen: tuple[str, 
     return ProbeCoverage(probe=probe, state=state, reason=reason, unseen=unseen)
 
 
-def _overall_status(
+def overall_status(
     findings: Iterable[Finding],
     undecided: Iterable[UndecidedFinding],
     coverage: Iterable[ProbeCoverage],
@@ -363,5 +363,5 @@ def scopes_agree(cause: Mapping[str, Any], symptom: Mapping[str, Any]) -> bool:
     return all(cause[key] == symptom[key] for key in shared)
 
 
-def _sort_findings(findings: Sequence[Finding]) -> Sequence[Finding]:
+def sort_findings(findings: Sequence[Finding]) -> Sequence[Finding]:
     return sorted(findings, key=lambda finding: (finding.explained_by is not None, SEVERITY_RANK[finding.severity]))

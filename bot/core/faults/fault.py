@@ -24,7 +24,7 @@ class FaultStage(StrEnum):
     GOING = "going"
     RESOLVED = "resolved"
     LEFT = "left"
-    """Its host was removed from the inventory. The host is no longer read, so the state of the fault is unknown."""
+    """No longer tracked, so its state is unknown: its host left the inventory, or it was disabled or accepted."""
 
 
 ENDED_STAGES = frozenset({FaultStage.RESOLVED, FaultStage.LEFT})
@@ -87,6 +87,10 @@ class Fault(BaseModel):
     """The last notification by channel. The key "" is for a sweep without a channel."""
     cleared: Annotated[datetime | None, SHARED] = None
     """The start of the last run that proved the fault absent."""
+    subject: Annotated[Mapping[str, str], SHARED] = Field(default_factory=share_nothing)
+    """What it was last about, for specific silences: see `bot.core.report.subject`."""
+    expected: bool = Field(default=False, exclude_if=lambda expected: not expected)
+    """Whether it is no longer tracked because it was marked as expected."""
 
 
 def fault_end(fault: Fault) -> datetime:

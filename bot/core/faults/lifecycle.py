@@ -21,6 +21,7 @@ from bot.core.faults.fault import CHECKS_UNKNOWN, ENDED_STAGES, HOST_UNREAD, NET
 from bot.core.lean_model import share_equal, share_nothing
 from bot.core.report.order import reasons_for_unknown, root_causes, symptoms_of
 from bot.core.report.report import SEVERITY_RANK, HostReport, Severity
+from bot.core.report.subject import describe_subject
 from bot.core.text import sanitize_text
 
 
@@ -63,6 +64,7 @@ class ObservedFault:
     harm: str = ""
     relief: str = ""
     short: str = ""
+    subject: Mapping[str, str] = field(default_factory=share_nothing)
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,6 +129,7 @@ def _observe_findings(report: HostReport, asked: CheckedScope) -> Iterable[Obser
             under="" if cause else finding.explained_by or "",
             params=asked.playbooks.get(finding.playbook) or asked.fleet.get(finding.playbook) or share_nothing(),
             through=finding.through,
+            subject=share_equal(describe_subject(finding, report.findings)),
         )
 
 
@@ -163,6 +166,8 @@ def _fingerprint(*place: str) -> str:
 def _is_gone(fault: Fault, report: HostReport, asked: CheckedScope) -> bool:
     if fault.id == HOST_UNREAD:
         return True
+    if any(accepted.fingerprint == fault.fingerprint for accepted in report.expected):
+        return False
     if fault.id == CHECKS_UNKNOWN:
         probes = {part.probe for part in report.coverage}
         return _was_all_read(fault, "probes", probes) and _was_all_read(fault, "playbooks", asked.playbooks)
@@ -226,6 +231,7 @@ def update_seen_fault(fault: Fault | None, host: str, sight: ObservedFault, at: 
         "id": sight.id, "playbook": sight.playbook, "title": sight.title, "summary": sight.summary, "last": at,
         "harm": sight.harm, "relief": sight.relief, "short": sight.short, "under": sight.under,
         "params": sight.params, "through": sight.through, "stage": stage, "streak": streak,
+        "subject": sight.subject, "expected": False,
     }  # fmt: skip
     if fault is None:
         new = {"severity": sight.severity, "first": at, "since": at, "times": 0}

@@ -1,25 +1,38 @@
-"""Parses, authorizes and matches silences."""
+"""Parses, authorizes and matches silences. One without an end marks a finding as expected: see `expected`."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
-from fnmatch import fnmatchcase
+from datetime import UTC, datetime, timedelta
+from types import MappingProxyType
 
 from bot.core.audit import AuditEvent
 from bot.core.change.policy import Policy, why_not_allowed_to_silence
 from bot.core.durations import DAY, parse_duration
-from bot.core.errors import RequestError, suggest_name
+from bot.core.errors import RequestError
+from bot.core.faults.fault import CHECKS_UNKNOWN, HOST_UNREAD
+from bot.core.faults.finding_selector import (
+    WORD,
+    FindingSelector,
+    KnownFindings,
+    check_selector,
+    format_selectors,
+    parse_selectors,
+)
 from bot.core.hosts.host import Host
 from bot.core.hosts.selector import selector_includes
 from bot.core.people import Standing
+from bot.core.report.subject import GENERAL_KEYS, TO, Subject
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
+
+FOREVER = datetime(9999, 1, 1, tzinfo=UTC)
+"""The `until` of a silence without an end."""
 
 
 @dataclass(frozen=True, slots=True)
 class Silence:
-    """Suppresses notifications until `until`. `hosts` is a selector, and `findings` a glob over finding ids."""
+    """Suppresses notifications until `until`. `hosts` selects hosts, and `findings` is text for `parse_selectors`."""
 
     id: str
     hosts: str
@@ -30,26 +43,33 @@ class Silence:
     until: datetime
     ended: datetime | None = None
 
+    @property
+    def is_expected(self) -> bool:
+        return self.until == FOREVER
+
 
 LONGEST_SILENCE = 30 * DAY
 """Seconds. To suppress a finding for longer, fix the fault or change the threshold."""
 SHORTEST_SILENCE = 60
 MAX_WHY = 300
 
-USAGE = "TARGET [FINDING] for 2h because REASON"
-_SYNTAX = re.compile(
-    r"(?P<hosts>\S+)(?:\s+(?P<findings>\S+))?\s+for\s+(?P<span>[0-9].*?)\s+(?:because|reason:?)\s+(?P<why>\S.*)",
-    re.IGNORECASE | re.DOTALL,
-)
+MAX_FINDINGS_TEXT = 4_000
+
+USAGE = "TARGET [FINDING] [KEY=VALUE ...] for 2h because REASON"
+EXPECT_USAGE = "HOST FINDING [KEY=VALUE ...] because REASON"
+_SELECTION = rf"(?P<hosts>\S+)(?P<findings>(?:\s+{WORD})*?)"
+_REASON = r"\s+(?:because|reason:?)\s+(?P<why>\S.*)"
+_SYNTAX = re.compile(rf"{_SELECTION}\s+for\s+(?P<span>[0-9].*?){_REASON}", re.IGNORECASE | re.DOTALL)
+_EXPECT_SYNTAX = re.compile(_SELECTION + _REASON, re.IGNORECASE | re.DOTALL)
 
 
 @dataclass(frozen=True, slots=True)
 class SilenceRequest:
-    """A requested silence: a host selector, a glob over finding ids, a duration and a reason."""
+    """A requested silence. Without `seconds` it has no end, and marks the findings as expected."""
 
     hosts: str
     findings: str
-    seconds: int
+    seconds: int | None
     why: str
 
 
@@ -59,9 +79,22 @@ def parse_silence(text: str) -> SilenceRequest:
     if match is None:
         example = "node-3 rp-filter-drops for 2h because planned migration"
         raise RequestError(f"{_describe_missing_part(text)}: use `{USAGE}`, for example `{example}`")
-    return SilenceRequest(
-        match["hosts"], match["findings"] or "*", int(parse_duration(match["span"])), match["why"].strip()
-    )
+    return _read_request(match, int(parse_duration(match["span"])))
+
+
+def parse_expected(text: str) -> SilenceRequest:
+    """Parse a request to mark a finding as expected. Raises RequestError."""
+    match = _EXPECT_SYNTAX.fullmatch(text.strip())
+    if match is None or not match["findings"]:
+        example = "web-1 connections-failing to=192.0.2.9:5432 because the server is retired"
+        raise RequestError(f"use `{EXPECT_USAGE}`, for example `{example}`")
+    return _read_request(match, None)
+
+
+def _read_request(match: re.Match[str], seconds: int | None) -> SilenceRequest:
+    findings = match["findings"].strip() or "*"
+    parse_selectors(findings)
+    return SilenceRequest(match["hosts"], findings, seconds, match["why"].strip())
 
 
 def _describe_missing_part(text: str) -> str:
@@ -76,28 +109,48 @@ def _describe_missing_part(text: str) -> str:
 def add_silence(  # noqa: PLR0917
     wanted: SilenceRequest, standing: Standing, policy: Policy, known: Iterable[str], now: datetime, ident: str
 ) -> tuple[Silence, AuditEvent]:
-    """The silence and its audit entry. `known` has all finding ids. Raises RequestError; hosts are not validated."""
+    """The silence and its audit entry. Raises RequestError; hosts are not validated.
+
+    `known` has all finding ids. If it is `KnownFindings`, the keys of the subjects are checked too.
+    """
     _require_permission(standing, policy)
     why = sanitize_text(wanted.why.strip(), MAX_WHY)
     if not why:
-        raise RequestError(f"a silence needs a reason: {USAGE}")
-    if not SHORTEST_SILENCE <= wanted.seconds <= LONGEST_SILENCE:
+        raise RequestError(f"a silence needs a reason: {USAGE}" if wanted.seconds else "a reason is required")
+    if wanted.seconds is not None and not SHORTEST_SILENCE <= wanted.seconds <= LONGEST_SILENCE:
         raise RequestError(f"a silence must last between 1 minute and {LONGEST_SILENCE // DAY} days, for example 2h")
-    ids = sorted(set(known))
-    if not any(fnmatchcase(name, wanted.findings) for name in ids):
-        raise RequestError(
-            f'unknown finding "{sanitize_text(wanted.findings, 80)}"{suggest_name(wanted.findings, ids)}'
-        )
-    until = now + timedelta(seconds=wanted.seconds)
-    made = Silence(ident, wanted.hosts, wanted.findings, standing.actor.key, why, now, until)
-    return made, AuditEvent("SilenceAdded", standing.actor.key, format_timestamp(now), data=_event_data(made))
+    if len(wanted.findings) > MAX_FINDINGS_TEXT:
+        raise RequestError(f"too many findings: the limit is {MAX_FINDINGS_TEXT} characters")
+    keys: KnownFindings = known if isinstance(known, Mapping) else dict.fromkeys(known)
+    selectors = parse_selectors(wanted.findings)
+    for selector in selectors:
+        check_selector(selector, keys)
+        if wanted.seconds is None:
+            _require_specific(selector, keys)
+    until = FOREVER if wanted.seconds is None else now + timedelta(seconds=wanted.seconds)
+    made = Silence(ident, wanted.hosts, format_selectors(selectors), standing.actor.key, why, now, until)
+    kind = "ExpectedAdded" if made.is_expected else "SilenceAdded"
+    return made, AuditEvent(kind, standing.actor.key, format_timestamp(now), data=_event_data(made))
+
+
+def _require_specific(selector: FindingSelector, known: KnownFindings) -> None:
+    """Something that is accepted without an end must not cover problems that nobody has seen yet."""
+    name = sanitize_text(selector.findings, 80)
+    if selector.findings in (HOST_UNREAD, CHECKS_UNKNOWN):
+        raise RequestError(f"{name} cannot be expected, because it would hide every problem: use a silence")
+    if selector.findings not in known:
+        raise RequestError("name one finding, such as connections-failing to=192.0.2.9:5432, or use a silence")
+    keys = sorted((known[selector.findings] or frozenset()) - GENERAL_KEYS, key=lambda key: (key != TO, key))
+    if keys and not selector.subject.keys() - GENERAL_KEYS:
+        raise RequestError(f"say which {name} is expected, with at least one of: {'=, '.join(keys)}=")
 
 
 def end_silence(silence: Silence, standing: Standing, policy: Policy, now: datetime) -> tuple[Silence, AuditEvent]:
     """Return the ended silence and its log entry. Anyone who may add silences may end any; others get RequestError."""
     _require_permission(standing, policy)
     ended = replace(silence, ended=now)
-    return ended, AuditEvent("SilenceEnded", standing.actor.key, format_timestamp(now), data=_event_data(ended))
+    kind = "ExpectedRemoved" if silence.is_expected else "SilenceEnded"
+    return ended, AuditEvent(kind, standing.actor.key, format_timestamp(now), data=_event_data(ended))
 
 
 def silence_refused_event(standing: Standing, why: str, now: datetime) -> AuditEvent:
@@ -115,7 +168,7 @@ def _event_data(silence: Silence) -> dict[str, str]:
         "silence": silence.id,
         "hosts": silence.hosts,
         "findings": silence.findings,
-        "until": format_timestamp(silence.until),
+        **({} if silence.is_expected else {"until": format_timestamp(silence.until)}),
         "why": silence.why,
     }
 
@@ -124,13 +177,15 @@ def is_in_force(silence: Silence, now: datetime) -> bool:
     return silence.ended is None and silence.begun <= now < silence.until
 
 
-def find_silence(silences: Iterable[Silence], host: Host, finding: str, now: datetime) -> Silence | None:
+def find_silence(
+    silences: Iterable[Silence], host: Host, finding: str, now: datetime, subject: Subject = MappingProxyType({})
+) -> Silence | None:
     """The silence that covers a finding on a host. If there are several, the one that ends last."""
     held = [
         silence
         for silence in silences
         if is_in_force(silence, now)
-        and fnmatchcase(finding, silence.findings)
+        and any(selector.matches(finding, subject) for selector in parse_selectors(silence.findings))
         and selector_includes(silence.hosts, host)
     ]
     return max(held, key=lambda silence: silence.until, default=None)

@@ -193,6 +193,16 @@ class UndecidedFinding(FrozenModel):
     """The target to diagnose in order to decide it, if the check compares hosts and this one was read alone."""
 
 
+class AcceptedFinding(FrozenModel):
+    """A finding that is present but marked as expected. `silence` is the id of that entry, and `why` its reason."""
+
+    id: str
+    fingerprint: str
+    harm: str
+    silence: str
+    why: str
+
+
 class HostReport(FrozenModel):
     """The result for one host.
 
@@ -228,6 +238,8 @@ class HostReport(FrozenModel):
     """The time of the earlier visit that this one was compared with. None if there was none."""
     config: Mapping[str, str] = Field(default_factory=share_nothing, exclude=True)
     """The packed network configuration, to find what changed. Not part of the document."""
+    expected: tuple[AcceptedFinding, ...] = Field(default=(), exclude_if=lambda expected: not expected)
+    """Findings that are marked as expected. They are not in `findings`, and do not affect `status`."""
 
 
 class UnknownReason(FrozenModel):

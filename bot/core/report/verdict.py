@@ -176,6 +176,8 @@ def find_absent(places: Sequence[tuple[str, Place]], report: Report) -> frozense
 def _is_absent(ident: str, mark: str, host: HostReport) -> bool:
     same = [finding for finding in host.findings if finding.id == ident]
     undecided = any(part.id == ident for part in host.undecided)
+    if any(accepted.fingerprint == mark for accepted in host.expected):
+        return False
     return (
         not undecided and (bool(same) or ident in host.healthy) and all(finding.fingerprint != mark for finding in same)
     )

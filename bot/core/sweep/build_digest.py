@@ -133,7 +133,7 @@ def _is_known_and_open(inputs: DigestInput, fault: Fault, known: Mapping[FaultKe
         and (fault.playbook != NETDIAG_PLAYBOOK or fault.flapping)
         and not is_covered_by_cause(fault, known)
         and fault.host not in inputs.maintenance
-        and silence.find_silence(inputs.silences, inputs.hosts[fault.host], fault.id, inputs.now) is None
+        and silence.find_silence(inputs.silences, inputs.hosts[fault.host], fault.id, inputs.now, fault.subject) is None
     )
 
 

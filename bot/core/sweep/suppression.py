@@ -29,7 +29,7 @@ def find_suppression(state: DigestInput, fault: Fault, kind: NewsKind) -> Suppre
         if name in state.maintenance:
             return Suppression(f"maintenance: {state.maintenance[name]}")
         host = state.hosts.get(name)  # None: removed from the inventory, so no silence covers it
-        active = silence.find_silence(state.silences, host, fault.id, state.now) if host else None
+        active = silence.find_silence(state.silences, host, fault.id, state.now, fault.subject) if host else None
         if active is not None:
             brief = f"silenced: {active.why}" if active.owner.startswith("slack:") else ""
             return Suppression(f"silenced by {active.owner}: {active.why}", brief=brief)

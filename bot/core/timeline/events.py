@@ -83,7 +83,8 @@ def tell_fault(fault: Fault, since: datetime, until: datetime) -> Iterator[Timel
         "impact": harm,
     }
     left = fault.stage is FaultStage.LEFT
-    over = "no longer checked" if left else sanitize_text(fault.relief, 400) or f"resolved: {harm}"
+    why_left = f"marked as expected: {harm}" if fault.expected else "no longer checked"
+    over = why_left if left else sanitize_text(fault.relief, 400) or f"resolved: {harm}"
 
     def event(at: datetime, what: str, text: str) -> TimelineEvent:
         return TimelineEvent(at, EventKind.FAULT, what, text, **common)  # type: ignore[arg-type]
@@ -121,6 +122,8 @@ LOGGED_KINDS: Mapping[str, EventKind] = {
     "SweepResumed": EventKind.SILENCE,
     "SilenceAdded": EventKind.SILENCE,
     "SilenceEnded": EventKind.SILENCE,
+    "ExpectedAdded": EventKind.SILENCE,
+    "ExpectedRemoved": EventKind.SILENCE,
     **dict.fromkeys(
         (
             *("ChangeProposed", "ChangeReplaced", "ProposalRefused", "ChangeExpired", "ChangeDenied", "ChangeApproved"),

@@ -12,9 +12,10 @@ from datetime import datetime, timedelta
 
 import structlog
 
+from bot.core.faults.expected import close_expected_fault, is_expected_fault, set_aside_expected
 from bot.core.faults.fault import ENDED_STAGES, Fault
 from bot.core.faults.lifecycle import CheckedScope, FaultTuning, Observation, observe_faults, update_faults
-from bot.core.faults.silence import find_silence
+from bot.core.faults.silence import Silence, find_silence
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.window import open_window_reason
 from bot.core.report.report import HostReport, Report
@@ -74,10 +75,13 @@ class FaultHistory:
         also: Sequence[str],
         at: datetime,
         tuning: FaultTuning,
+        silences: Sequence[Silence] = (),
     ) -> tuple[Fault, ...]:
         """The faults after a run, ignoring hosts under maintenance. `also` names the trend playbooks that were run."""
+        expected = _find_expected(known, task.hosts, hosts, silences, at)
+        known = [close_expected_fault(fault, at) if fault.fingerprint in expected else fault for fault in known]
         by_host: dict[str, list[Fault]] = {}
-        for fault in known:
+        for fault in (fault for fault in known if fault.fingerprint not in expected):
             by_host.setdefault(fault.host, []).append(fault)
         under = self.maintenance(task.hosts, at)
         looked = checked_scope(task, also)
@@ -136,7 +140,8 @@ class FaultHistory:
         at = self.clock.now()
         try:
             known = await self.known([host.name for host in task.hosts], at)
-            after = self.after(known, task, report.hosts, (), at, self._strictest_tuning())
+            silences = await self.history.silences(now=at)
+            after = self.after(known, task, report.hosts, (), at, self._strictest_tuning(), silences)
             if task.ask.channel:
                 after = mark_answered(after, task.ask.channel, at)
             kind = PARTIAL_RUNS if report.partial else ""
@@ -152,6 +157,34 @@ class FaultHistory:
             open_after=max((tuning.open_after for tuning in tunings), default=1),
             resolve_after=max((tuning.resolve_after for tuning in tunings), default=1),
         )
+
+
+def set_aside_on_hosts(
+    task: PlannedRun, reports: Sequence[HostReport], silences: Sequence[Silence], at: datetime
+) -> list[HostReport]:
+    """The reports of a run, without the findings that are marked as expected."""
+    named = {host.name: host for host in task.hosts}
+    return [set_aside_expected(report, named[report.host], silences, task.playbooks, at) for report in reports]
+
+
+def _find_expected(
+    faults: Sequence[Fault],
+    hosts: Sequence[Host],
+    reports: Sequence[HostReport],
+    silences: Sequence[Silence],
+    at: datetime,
+) -> set[str]:
+    """The fingerprints of the expected faults, whether or not this run saw them."""
+    named = {host.name: host for host in hosts}
+    present = {accepted.fingerprint for report in reports for accepted in report.expected}
+    reported = {finding.fingerprint for report in reports for finding in report.findings}
+    return present | {
+        fault.fingerprint
+        for fault in faults
+        if fault.fingerprint not in reported
+        and fault.host in named
+        and is_expected_fault(fault, named[fault.host], silences, at)
+    }
 
 
 def checked_scope(task: PlannedRun, also: Sequence[str] = ()) -> CheckedScope:

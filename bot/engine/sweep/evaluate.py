@@ -8,6 +8,7 @@ from itertools import takewhile
 
 from bot.core.faults.fault import Fault
 from bot.core.faults.lifecycle import update_removed_fault
+from bot.core.faults.silence import Silence
 from bot.core.hosts.host import Inventory
 from bot.core.hosts.window import open_window_reason
 from bot.core.playbook.playbook import Playbook
@@ -30,7 +31,7 @@ from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.offers import propose_offers
 from bot.engine.change.service import ChangeService
 from bot.engine.diagnosis.run import PlannedRun, build_report
-from bot.engine.faults.history import REOPEN_WITHIN, FaultHistory, changed_faults
+from bot.engine.faults.history import REOPEN_WITHIN, FaultHistory, changed_faults, set_aside_on_hosts
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import FleetHistory, Journal, VisitResults
 from bot.engine.sweep import evidence as sweep_evidence
@@ -64,8 +65,10 @@ class RunEvaluator:
         hosts, moved = await self._add_trend_findings(sweep, task, hosts, self.clock.now())
         async with self.annals.take_turn():  # taken this late because loading a fleet's history is slow
             at = self.clock.now()
+            silences = await self.annals.history.silences(now=at)
+            hosts = set_aside_on_hosts(task, hosts, silences, at)
             report = build_report(task, hosts, at)
-            after, changed = await self._update_faults(sweep, task, report, at)
+            after, changed = await self._update_faults(sweep, task, report, at, silences)
             digest_input = await self._collect_digest_input(sweep, fire, task, report, after, at)
             said = build_digest(replace(digest_input, moved=moved))
             said = add_canaries(said, _faults_with_offers(report, seen))
@@ -77,7 +80,7 @@ class RunEvaluator:
             return (done if await self.annals.history.judged(done, visited) else None), report
 
     async def _update_faults(
-        self, sweep: Sweep, task: PlannedRun, report: Report, at: datetime
+        self, sweep: Sweep, task: PlannedRun, report: Report, at: datetime, silences: Sequence[Silence]
     ) -> tuple[Sequence[Fault], Sequence[Fault]]:
         """All faults after this run, and those that changed.
 
@@ -90,7 +93,7 @@ class RunEvaluator:
             part = slice(begin, begin + HOSTS_AT_ONCE)
             some = replace(task, hosts=task.hosts[part])
             before = await self.annals.known([host.name for host in some.hosts], at)
-            found = self.annals.after(before, some, report.hosts[part], TREND_PLAYBOOKS, at, sweep.tuning)
+            found = self.annals.after(before, some, report.hosts[part], TREND_PLAYBOOKS, at, sweep.tuning, silences)
             found = tuple(update_removed_fault(fault, at) if fault.id in off else fault for fault in found)
             after += found
             changed += changed_faults(before, found)

@@ -57,7 +57,7 @@ def _select_old_rows(keep: Retention, now: datetime) -> Iterator[OldRows]:
     year, over = now - timedelta(seconds=keep.fires), tables.faults.c.stage.in_([stage.value for stage in ENDED_STAGES])
     yield "faults", tables.faults, over & (tables.faults.c.ended < now - timedelta(seconds=keep.faults))
     yield "fires", tables.fires, tables.fires.c.due < year
-    yield "silences", tables.silences, tables.silences.c.until < year
+    yield "silences", tables.silences, (tables.silences.c.until < year) | (tables.silences.c.ended < year)
     yield "pauses", tables.pauses, tables.pauses.c.until < year
     yield "settings", tables.settings, tables.settings.c.seen < year
     yield "settings", tables.config_changes, tables.config_changes.c.seen < now - KEPT_FOR

@@ -1,0 +1,135 @@
+"""Applies the silences without an end, which accept one specific finding as expected.
+
+An ordinary silence only delays notifications. An expected finding is also taken out of the report, so it changes no
+status, gets no fix and opens no fault. Its symptoms are not accepted with it, unless the silence names them.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from bot.core.diagnosis.diagnosis import overall_status, sort_findings
+from bot.core.faults.fault import ENDED_STAGES, NETDIAG_PLAYBOOK, Fault, FaultStage, Notified
+from bot.core.faults.finding_selector import FindingSelector, format_selectors
+from bot.core.faults.lifecycle import update_removed_fault
+from bot.core.faults.silence import Silence, find_silence
+from bot.core.hosts.host import Host
+from bot.core.playbook.playbook import Playbook
+from bot.core.report.order import root_causes, symptoms_of
+from bot.core.report.report import SEVERITY_RANK, AcceptedFinding, Finding, HostReport, Severity
+from bot.core.report.subject import CAUSE, GENERAL_KEYS, TO, Subject, describe_subject
+
+
+def set_aside_expected(
+    report: HostReport, host: Host, silences: Sequence[Silence], playbooks: Iterable[Playbook], now: datetime
+) -> HostReport:
+    """Move the expected findings from `findings` to `expected`, and update the status."""
+    lasting = [silence for silence in silences if silence.is_expected]
+    accepted = {
+        finding.fingerprint: (finding, silence)
+        for finding in (report.findings if lasting else ())
+        if (silence := find_silence(lasting, host, finding.id, now, describe_subject(finding, report.findings)))
+    }
+    if not accepted:
+        return report
+    findings = [
+        _detach_symptom(finding, accepted[finding.explained_by][0]) if finding.explained_by in accepted else finding
+        for finding in report.findings
+        if finding.fingerprint not in accepted
+    ]
+    expected = [
+        AcceptedFinding(
+            id=finding.id,
+            fingerprint=finding.fingerprint,
+            harm=finding.harm or finding.summary,
+            silence=silence.id,
+            why=silence.why,
+        )
+        for finding, silence in accepted.values()
+    ]
+    return report.model_copy(
+        update={
+            "status": overall_status(findings, report.undecided, report.coverage, playbooks),
+            "findings": tuple(sort_findings(findings)),
+            "expected": (*report.expected, *expected),
+        }
+    )
+
+
+def _detach_symptom(symptom: Finding, cause: Finding) -> Finding:
+    """A symptom that was not accepted becomes a finding of its own, which still names its cause."""
+    if TO not in describe_subject(symptom):
+        return symptom.model_copy(update={"explained_by": None})
+    return symptom.model_copy(
+        update={
+            "explained_by": None,
+            "severity": min(symptom.severity, cause.severity, key=SEVERITY_RANK.__getitem__),
+            "short": cause.short or cause.summary,
+            "cause": f"{cause.cause} This cause is marked as expected, but this symptom is not: {cause.summary}.",
+            "by_hand": cause.by_hand or symptom.by_hand,
+        }
+    )
+
+
+def is_expected_fault(fault: Fault, host: Host, silences: Iterable[Silence], now: datetime) -> bool:
+    silence = find_silence(silences, host, fault.id, now, fault.subject)
+    return silence is not None and silence.is_expected
+
+
+def close_expected_fault(fault: Fault, now: datetime) -> Fault:
+    """Stop tracking a fault without a notification. If it is no longer expected later, it is reported as new."""
+    told = {
+        channel: Notified(stage=FaultStage.LEFT, severity=fault.severity, at=now)
+        for channel, said in fault.told.items()
+        if said.stage not in ENDED_STAGES or said.flapping
+    }
+    closed = update_removed_fault(fault, now)
+    return closed.model_copy(update={"told": {**fault.told, **told}, "expected": True})
+
+
+@dataclass(frozen=True, slots=True)
+class Candidate:
+    """A reported problem that can be accepted, with the symptoms that were shown under it."""
+
+    host: str
+    fingerprint: str
+    harm: str
+    selectors: tuple[FindingSelector, ...]
+
+    @property
+    def findings(self) -> str:
+        return format_selectors(self.selectors)
+
+
+def list_candidates(hosts: Iterable[HostReport], faults: Iterable[Fault] = ()) -> list[Candidate]:
+    """The problems in these reports, and the flapping `faults`, which a report may have missed."""
+    found: dict[str, Candidate] = {}
+    for host in hosts:
+        for cause in root_causes(host):
+            symptoms = symptoms_of(host, cause)
+            if all(finding.severity is Severity.INFO for finding in (cause, *symptoms)):
+                continue
+            subjects = [(symptom, describe_subject(symptom, host.findings)) for symptom in symptoms]
+            selectors = (
+                _select_exactly(cause.id, describe_subject(cause)),
+                *(
+                    _select_exactly(symptom.id, subject)
+                    for symptom, subject in subjects
+                    if symptom.severity is not Severity.INFO or TO in subject
+                ),
+            )
+            found[cause.fingerprint] = Candidate(host.host, cause.fingerprint, cause.harm or cause.summary, selectors)
+    for fault in faults:
+        if fault.flapping and fault.subject and not fault.under and fault.playbook != NETDIAG_PLAYBOOK:
+            selectors = (_select_exactly(fault.id, fault.subject),)
+            candidate = Candidate(fault.host, fault.fingerprint, fault.harm or fault.summary, selectors)
+            found.setdefault(fault.fingerprint, candidate)
+    return list(found.values())
+
+
+def _select_exactly(finding: str, subject: Subject) -> FindingSelector:
+    """A symptom without a subject of its own, such as a counter, is accepted only while the same cause explains it."""
+    known = {key: value for key, value in subject.items() if value}
+    if known.keys() - GENERAL_KEYS:
+        known.pop(CAUSE, None)
+    return FindingSelector(finding, dict(sorted(known.items(), key=lambda item: item[0] != TO)))

@@ -1,0 +1,123 @@
+"""Parses and matches the findings that a silence selects: `FINDING KEY=VALUE …`, or several joined by `+`."""
+
+import json
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from fnmatch import fnmatchcase
+from functools import lru_cache
+
+from bot.core.errors import RequestError, suggest_name
+from bot.core.hosts.destination import parse_destination, read_destination
+from bot.core.report.subject import CLIENT_KEYS, FAILING_DESTINATION, TO, Subject
+from bot.core.text import sanitize_text
+
+WORD = r"""(?:[^\s="']+="(?:[^"\\]|\\.)*"|[^\s="']+='[^']*'|[^\s"']+)"""
+"""One word of a selector. A value with spaces is quoted."""
+_PLAIN_VALUE = re.compile(r"[\w.:/@\[\]*-]+", re.ASCII)
+
+KnownFindings = Mapping[str, frozenset[str] | None]
+"""Every finding id with the keys of its subject, or None if they vary."""
+
+
+@dataclass(frozen=True, slots=True)
+class FindingSelector:
+    """A glob over finding ids, and the values that their subject must have."""
+
+    findings: str = "*"
+    subject: Subject = field(default_factory=dict)
+
+    def __str__(self) -> str:
+        return " ".join([self.findings, *(f"{key}={_quote_value(value)}" for key, value in self.subject.items())])
+
+    def matches(self, finding: str, subject: Subject) -> bool:
+        same_destination = TO in self.subject and {self.findings, finding} <= FAILING_DESTINATION
+        if not (same_destination or fnmatchcase(finding, self.findings)):
+            return False
+        unknown = {key for key in CLIENT_KEYS if subject.get(key) == ""} if same_destination else set()
+        return all(
+            key in unknown or (key in subject and _matches_value(key, wanted, subject[key]))
+            for key, wanted in self.subject.items()
+        )
+
+
+def _matches_value(key: str, wanted: str, seen: str) -> bool:
+    if wanted == seen:
+        return True
+    destination = read_destination(seen)
+    if key == TO or destination.network is not None:
+        with suppress(RequestError):  # a name, which only matches itself
+            return parse_destination(wanted).covers(destination)
+    return False
+
+
+def _quote_value(value: str) -> str:
+    return value if _PLAIN_VALUE.fullmatch(value) else json.dumps(value, ensure_ascii=False)
+
+
+def format_selectors(selectors: Iterable[FindingSelector]) -> str:
+    return " + ".join(map(str, selectors))
+
+
+def join_words(words: Iterable[str]) -> str:
+    """Write words that a shell has already split and unquoted as a selector."""
+    pairs = (word.partition("=") for word in words)
+    return " ".join(f"{key}={_quote_value(value)}" if equals else key for key, equals, value in pairs)
+
+
+@lru_cache(maxsize=4096)
+def parse_selectors(text: str) -> tuple[FindingSelector, ...]:
+    """Raises RequestError."""
+    groups: list[list[str]] = [[]]
+    if not re.fullmatch(rf"\s*(?:{WORD}(?:\s+|\Z))*", text):
+        raise RequestError('invalid quotes: put them around a whole value, as in rule="tcp dport 25 drop"')
+    for word in re.findall(WORD, text):
+        if word == "+":
+            groups.append([])
+        else:
+            groups[-1].append(word)
+    if len(groups) > 1 and not all(groups):
+        raise RequestError('"+" needs a finding on each side')
+    return tuple(map(_parse_selector, groups))
+
+
+def _parse_selector(words: Sequence[str]) -> FindingSelector:
+    names_finding = bool(words) and "=" not in words[0]
+    subject: dict[str, str] = {}
+    for word in words[names_finding:]:
+        key, _, value = word.partition("=")
+        if not key or not value:
+            raise RequestError(f'"{sanitize_text(word, 80)}" is not KEY=VALUE, such as to=192.0.2.9:5432')
+        if key in subject:
+            raise RequestError(f'"{sanitize_text(key, 80)}" is given twice')
+        subject[key] = _unquote_value(value)
+    return FindingSelector(words[0] if names_finding else "*", subject)
+
+
+def _unquote_value(value: str) -> str:
+    if not value.startswith('"'):
+        return value[1:-1] if value.startswith("'") else value
+    try:
+        return str(json.loads(value))
+    except ValueError:
+        raise RequestError(f"invalid escape in {sanitize_text(value, 80)}: write a backslash as \\\\") from None
+
+
+def check_selector(selector: FindingSelector, known: KnownFindings) -> None:
+    """Raise RequestError if the selector can never match."""
+    selected = [keys for name, keys in known.items() if fnmatchcase(name, selector.findings)]
+    if not selected:
+        hint = suggest_name(selector.findings, sorted(known))
+        raise RequestError(f'unknown finding "{sanitize_text(selector.findings, 80)}"{hint}')
+    keys = frozenset().union(*filter(None, selected))
+    for key, value in selector.subject.items():
+        if key not in keys and any(one is not None for one in selected):
+            hint = suggest_name(key, keys) if len(selected) > 1 else f"; it has {', '.join(sorted(keys)) or 'none'}"
+            raise RequestError(f'{sanitize_text(selector.findings, 80)} has no key "{sanitize_text(key, 80)}"{hint}')
+        if sanitize_text(value, len(value)) != value:
+            raise RequestError(f"the value of {sanitize_text(key, 80)} contains control characters or credentials")
+        # Paths in the inventory may lead to a host name. All other destinations are addresses.
+        is_name = selector.findings.startswith("expected-path-") and re.search(r"[a-z]", value, re.IGNORECASE)
+        if key == TO and not is_name:
+            parse_destination(value)

@@ -1,0 +1,66 @@
+"""Describes what a finding is about, in terms that survive a restart: its destination, rule, interface or process.
+
+A subject is the finding's scope without kernel ids. Silences and expected findings select findings by it.
+"""
+
+import re
+from collections.abc import Iterable, Mapping
+
+from bot.core.hosts.destination import find_destinations, read_destination
+from bot.core.report.fingerprint import VOLATILE_KEYS
+from bot.core.report.order import format_evidence
+from bot.core.report.report import Finding
+from bot.core.text import sanitize_text
+
+Subject = Mapping[str, str]
+
+TO, NAMESPACE, PROCESS, CAUSE = "to", "namespace", "process", "cause"
+FAILING_DESTINATION = frozenset({"connections-failing", "peer-silent", "errors-logged"})
+"""Findings that see one condition in different ways. Which of them a visit reports depends on timing."""
+CLIENT_KEYS = (NAMESPACE, PROCESS, "protocol")
+"""What those findings may know about the client. An empty value means that the visit could not tell."""
+GENERAL_KEYS = frozenset({NAMESPACE, CAUSE})
+"""Keys that do not single out one thing."""
+
+_RENAMED = {"netns": NAMESPACE, "peer": TO, "remote": TO}
+_UNSTABLE = VOLATILE_KEYS | {"kind", "since"}
+_MAX_VALUE = 300
+
+
+def describe_subject(finding: Finding, others: Iterable[Finding] = ()) -> Subject:
+    """`others` are the findings of the same host, among which its cause is looked up."""
+    subject = {
+        _RENAMED.get(key, key): sanitize_text(format_evidence(value), _MAX_VALUE)
+        for key, value in finding.scope.items()
+        if key not in _UNSTABLE
+    }
+    if "netns" in finding.scope:
+        subject[NAMESPACE] = str(finding.evidence.get(NAMESPACE, subject[NAMESPACE]))
+    if TO in subject:
+        port = finding.scope.get("port")
+        destination = read_destination(subject[TO], port if isinstance(port, int) else 0)
+        if destination.network is not None:
+            subject[TO] = str(destination)
+            subject.pop("port", None)
+    if finding.id in FAILING_DESTINATION:
+        subject = _add_client(finding, subject)
+    cause = next((other.id for other in others if other.fingerprint == finding.explained_by), "")
+    return subject | {CAUSE: cause} if cause else subject
+
+
+def _add_client(finding: Finding, subject: dict[str, str]) -> dict[str, str]:
+    if finding.evidence.get("direction") == "outbound":
+        subject.pop("source", None)  # the host's own address, which may change
+        subject[PROCESS] = str(finding.evidence.get("client_process", ""))
+    if message := str(finding.evidence.get("message", "")):
+        named = [found for found in find_destinations(message) if found.network is not None]
+        subject |= {TO: str(named[0])} if named else {"message": re.sub(r"[0-9]+", "N", message)}
+    return subject | {key: "" for key in CLIENT_KEYS if key not in subject}
+
+
+def list_subject_keys(finding_id: str, scope_keys: Iterable[str]) -> frozenset[str]:
+    """The keys that the subject of a check with this scope can have."""
+    keys = {CAUSE, *(_RENAMED.get(key, key) for key in scope_keys if key not in _UNSTABLE)}
+    if TO in keys:
+        keys.discard("port")
+    return frozenset(keys | {TO, "message", *CLIENT_KEYS} if finding_id in FAILING_DESTINATION else keys)
