@@ -1,5 +1,12 @@
 # Prints the time of the kernel log's first line, and then its network messages, with repeats counted.
 
+# This filter sees every line. Its patterns are literals, which the awk of BusyBox compiles only once.
+function is_network_message() {
+  return /TCP: (out of memory|too many|time wait)|conntrack: table full|eighbou?r table overflow|SYN flooding/ ||
+    /NETDEV WATCHDOG|Unit Hang|Tx that wasn|tx_timeout:|lost tx completions|[Ll]ink (is )?([Dd]own|[Uu]p)/ ||
+    /link (becomes|status)|csum failure|martian |waiting for .* to become free|duplicate address|own address as/ ||
+    /entered promiscuous|Route cache is full|[Cc]locksource.* unstable|blocked for more than|nfs: server|ut of memory: Kill/
+}
 NR == 1 { # shows how far back the log goes
   if ($0 == "!") { none = 1; exit }
   print source " " (match($0, /\[ *[0-9]+\.[0-9]+\]/) ? substr($0, RSTART, RLENGTH) : "")
@@ -7,7 +14,7 @@ NR == 1 { # shows how far back the log goes
 # A crash report names the program's file. Line breaks in that name make further lines with the same time.
 /segfault at|traps: | trap / && match($0, /\[ *[0-9]+\.[0-9]+\]/) { crash_time = substr($0, RSTART, RLENGTH) }
 # the first line may match too: a cleared or wrapped log can start with any message
-$0 ~ MESSAGE_PATTERN && !(crash_time != "" && index($0, crash_time)) {
+is_network_message() && !(crash_time != "" && index($0, crash_time)) {
   time = "-"; text = substr($0, 1, 600); sub(/^<[0-9]+>/, "", text)
   if (match(text, /\[ *[0-9]+\.[0-9]+\]/)) {
     time = substr(text, RSTART + 1, RLENGTH - 2); sub(/^ +/, "", time)

@@ -92,19 +92,10 @@ KINDS: Mapping[str, str] = {
 }
 """Pattern for each kind of message; the first match wins. "link-up" is kept for custom playbooks written for 0.1.0."""
 
-# Filter that the host applies to the whole log. It is short and mostly literal, to be fast.
-_ROUGH = (
-    "TCP: (out of memory|too many|time wait)|conntrack: table full|eighbou?r table overflow|SYN flooding|"
-    "NETDEV WATCHDOG|Unit Hang|Tx that wasn|tx_timeout:|lost tx completions|[Ll]ink (is )?([Dd]own|[Uu]p)|"
-    "link (becomes|status)|csum failure|martian |waiting for .* to become free|"
-    "duplicate address|own address as|entered promiscuous|Route cache is full|[Cc]locksource.* unstable|"
-    "blocked for more than|nfs: server|ut of memory: Kill"
-)
-
 COUNT_MESSAGES = (
     LOG_VALUES
     + read_script(__name__, "kernel_log.reduce.awk")
-    + read_script(__name__, "kernel_log.count.awk", MESSAGE_PATTERN=_ROUGH, MAX_MESSAGES=MOST, MAX_QUOTES=100)
+    + read_script(__name__, "kernel_log.count.awk", MAX_MESSAGES=MOST, MAX_QUOTES=100)
 )
 SCRIPT = (
     require_tools("awk")
