@@ -31,7 +31,7 @@ EXPECTED_FINDINGS = {
     *("udp-receive-drops", "limit-logged", "vhost-net-missing"),
 }
 LINE_BREAK_FINDING = ("unix-queue-full", LINE_BREAK_SERVER, "")
-"""The one known difference: ss cannot list a unix socket with a line break in its name safely, so it is left out."""
+"""Listing a unix socket with a line break in its name safely takes Python, which the BusyBox host does not have."""
 MACHINE_WIDE = ("kernel_log", "kernel_tables", "clock", "nics")
 """Probes whose facts belong to this machine, and not to the host's namespaces."""
 PARAMETERS = {"wait": "60"}
@@ -168,10 +168,13 @@ def test_no_fact_comes_from_an_imitated_row(host: VisitedHost) -> None:
     assert forged == []
 
 
-def test_the_findings_equal_those_for_plain_names(hosts: tuple[VisitedHost, VisitedHost]) -> None:
+def test_the_findings_equal_those_for_plain_names(
+    hosts: tuple[VisitedHost, VisitedHost], request: pytest.FixtureRequest
+) -> None:
     plain, awkward = hosts
+    shell, _ = request.node.callspec.params["hosts"]
+    needs_python = Counter([LINE_BREAK_FINDING] if shell == "busybox" else [])
     assert list_unknown(awkward) == list_unknown(plain)
-    assert count_findings(awkward) - count_findings(plain) == Counter()
-    assert set(count_findings(plain) - count_findings(awkward)) <= {LINE_BREAK_FINDING}
+    assert count_findings(awkward) + needs_python == count_findings(plain)
     assert count_backlogs(awkward) == count_backlogs(plain)
     assert list_virtual_routers(awkward) == list_virtual_routers(plain)

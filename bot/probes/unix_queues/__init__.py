@@ -133,7 +133,14 @@ PROBE = Probe(
     script=require_tools("awk", "sleep")
     + LIST_DESCRIPTORS
     + PRINT_SERVER_CONFIG
-    + read_script(__name__, "watch.sh", COUNT_WAITING=_COUNT_WAITING, MAX_OWNERS=MAX_OWNERS, LAST_SAMPLE=SAMPLES),
+    + read_script(
+        __name__,
+        "watch.sh",
+        COUNT_WAITING=_COUNT_WAITING,
+        LIST_LISTENERS=read_script(__name__, "list_listeners.py.txt"),
+        MAX_OWNERS=MAX_OWNERS,
+        LAST_SAMPLE=SAMPLES,
+    ),
     parse=parse,
     facts=UnixQueueFacts,
     scope=Scope.NETNS,

@@ -21,14 +21,14 @@ function read_table(i, waiting,   file, line, word, name, inodes, count, most) {
   }
   return most + 0
 }
+function enter(i) { return id[i] == ENVIRON["NETNS_SELF"] ? "" : "nsenter -t " (pid[i] + 0) " -n " }
 function ask_kernel(i, waiting,   command, line, word, n, inode, rows, limits, ended) { # returns whether ss answered
   # ss prints names unchanged too, but can leave out those with a line break.
-  command = (id[i] == ENVIRON["NETNS_SELF"] ? "" : "nsenter -t " (pid[i] + 0) " -n ") "ss -xln not src '*\n*'"
-  command = command " 2>/dev/null && echo end"
+  command = enter(i) "ss -xln not src '*\n*' 2>/dev/null && echo end"
   while ((command | getline line) > 0) {
     if (line == "end") ended = 1
     if ((n = split(line, word)) < 7 || word[2] != "LISTEN") continue
-    rows++; limits += word[4] > 0; inode = word[n - 2]
+    rows++; limits += word[4] > 0; inode = word[n - 2]; named[i, inode] = 1
     if (word[3] == 0) continue
     waiting[inode] = word[3] + 0; limit[i, inode] = word[4]
     sub(/^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +/, "", line); sub(/ *[0-9]+ +[^ ]+ +[^ ]+ *$/, "", line)
@@ -36,6 +36,17 @@ function ask_kernel(i, waiting,   command, line, word, n, inode, rows, limits, e
   }
   close(command)
   return ended && (limits || !rows) # without unix_diag, all numbers are 0
+}
+function add_unnamed(i, listed, waiting,   inode, missing, command, line, word) { # adds the listeners that ss left out
+  for (inode in listed) if (listed[inode] >= MIN_WAITING && !((i, inode) in named)) missing = 1
+  if (!missing) return
+  command = enter(i) "python3 -I -S -c \"$LIST_LISTENERS\" 2>/dev/null"
+  while ((command | getline line) > 0) {
+    split(line, word); inode = word[1]
+    if (word[2] == 0 || (i, inode) in named) continue
+    waiting[inode] = word[2] + 0; limit[i, inode] = word[3]; path[i, inode] = "?"
+  }
+  close(command)
 }
 function record(i, waiting,   inode, key) {
   for (inode in waiting) {
@@ -47,7 +58,8 @@ function record(i, waiting,   inode, key) {
 function look(i,   listed, exact, crowded) {
   looks[i]++; split("", listed); split("", exact)
   if ((crowded = read_table(i, listed) >= MIN_WAITING)) busy = 1
-  if (crowded && ask_kernel(i, exact)) record(i, exact); else record(i, listed)
+  if (crowded && ask_kernel(i, exact)) { add_unnamed(i, listed, exact); record(i, exact) }
+  else record(i, listed)
 }
 BEGIN {
   spaces = split(ENVIRON["PLAN"], plan) / 3

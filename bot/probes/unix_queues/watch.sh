@@ -14,7 +14,7 @@ is_unmanaged() { # inode; fails if that is unknown
   case $of_init in *" socket:[$1]"*) return 1 ;; esac
 }
 
-queues=$(PLAN=$PLAN awk "$COUNT_WAITING") || exit
+queues=$(PLAN=$PLAN LIST_LISTENERS=$LIST_LISTENERS awk "$COUNT_WAITING") || exit
 crowded=$(printf '%s\n' "$CARRY" | while read -r word inode; do [ "$word" != unix-crowded ] || echo "$inode"; done)
 while read -r id inode limit looks lowest peak path; do
   [ -n "$id" ] || continue
