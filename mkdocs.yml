@@ -53,6 +53,7 @@ nav:
       - kubernetes.md
       - changes.md
       - sweeps.md
+      - expected.md
       - alerts.md
       - audit-log.md
       - playbooks.md

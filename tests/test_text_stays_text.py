@@ -30,7 +30,10 @@ from bot.actions._common import READ_MAIN_PROCESS, check_same_process
 from bot.actions.process_terminate import READ_STATE
 from bot.adapters.files.inventory import load_inventory
 from bot.adapters.http import Metrics
-from bot.adapters.slack.views.evidence import full_report_text, host_messages
+from bot.adapters.slack.views.evidence import EvidenceOrigin, full_report_text, host_messages
+from bot.adapters.slack.views.expected import build_expected_lines, format_expected
+from bot.adapters.slack.views.forms.expected import build_expected_form
+from bot.adapters.slack.views.watch import build_watch_summary
 from bot.app import open_app, terminal_actor
 from bot.cli import cli, commands, terminal
 from bot.cli.logs import configure_logging
@@ -38,10 +41,15 @@ from bot.core.alert.alert import Delivery
 from bot.core.change.approval import Transitioned, create_proposal
 from bot.core.change.host_program import collapse_blanks
 from bot.core.docs.markdown import format_prose
+from bot.core.faults.expected import list_candidates, set_aside_expected
 from bot.core.faults.fault import Fault, FaultStage
-from bot.core.faults.silence import SilenceRequest
+from bot.core.faults.finding_selector import join_words
+from bot.core.faults.silence import FOREVER, Silence, SilenceRequest
+from bot.core.hosts.host import Host
 from bot.core.report.measure import Measure
 from bot.core.report.report import HostReport, Report, Severity, Status
+from bot.core.report.verdict import build_verdict
+from bot.core.report.watch import merge_visits
 from bot.core.text import keep_one_line_per_break, sanitize_text
 from bot.core.visit.output import VisitOutput, parse_output, parse_readings
 from bot.core.visit.probe import Reading, Unknown
@@ -51,6 +59,7 @@ from bot.engine.ports.store import VisitResults
 from bot.probes import catalog, units
 from bot.settings import load_settings
 from netdiag_demo.fleet.replay import RECORDINGS
+from tests.adapters.slack import fake_slack
 from tests.adapters.slack.rendered import report_message
 from tests.fakes.alerts import body
 from tests.fakes.approval import change, ground, plan
@@ -270,6 +279,9 @@ COMMANDS: Sequence[tuple[str, Sequence[str], str]] = (
     ("deny c0000004 --reason [/]", ["[/]"], ""),
     ("silence list", REASONS, "json"),
     ("silence add all --for 2h --reason [/]", ["[/]"], "json"),
+    ("silence add all interface-down interface=[/] --for 2h --reason why", ["interface=[/]"], "json"),
+    ("expected list", REASONS, "json"),
+    ("expected add host-0 interface-down interface=[/] --reason [b]", ["interface=[/]", "[b]"], "json"),
     ("sweep", NAMES, "json"),
     ("sweep s-0 --once", NAMES[:1], ""),
     ("halt --reason [/]", ["[/]"], "json"),
@@ -288,7 +300,7 @@ COMMANDS: Sequence[tuple[str, Sequence[str], str]] = (
 )
 """Each command, the names that it must show, and its other format."""
 NO_COMMANDS = frozenset({
-    "approve", "propose", "revert", "changes settle", "silence end",  # print as `deny` and `silence add` do
+    "approve", "propose", "revert", "changes settle", "silence end", "expected remove",  # print as `deny` and `add` do
     "path",  # needs hosts that answer
     "audit export", "gate script",  # print a file, exact when piped: `terminal.print_file`
     "people add", "people remove",  # print a patch: `terminal.print_file`
@@ -352,6 +364,8 @@ async def _fill_store(place: Path) -> None:
         for name in REASONS:
             await app.desk.halt(me, name)
             await app.silences().add(SilenceRequest("all", "*", 3600, name), me)
+            unused = join_words(["interface-down", f"interface={sanitize_text(name)}"])
+            await app.silences().add(SilenceRequest("host-0", unused, None, name), me)
         await app.desk.resume(me)
         for number, name in enumerate(NAMES):
             made = change(
@@ -417,6 +431,25 @@ def test_slack_gets_every_name_as_text(netdiag: Callable[[str], Any]) -> None:
         assert markup_left(message.text, message.blocks, frozenset({report.asker})) == []
     said = squeeze(" ".join([*texts([join_runs(message.blocks) for message in evidence]), full_report_text(report)]))
     assert [name for name in NAMES if shown(name) not in said] == []
+
+
+@pytest.mark.parametrize("name", REASONS, ids=ascii)
+def test_slack_gets_an_expected_finding_and_a_watch_as_text(name: str) -> None:
+    found = fake_slack.finding(title=name, harm=name, scope={"rule": name})
+    sick = fake_slack.host(status=Status.CRITICAL, findings=(found,))
+    (candidate,) = list_candidates([sick])
+    entry = Silence("s1", sick.host, candidate.findings, "terminal:me", name, fake_slack.NOW, FOREVER)
+    accepted = set_aside_expected(sick, Host(name=sick.host, address="192.0.2.1"), [entry], (), fake_slack.NOW)
+    assert accepted.expected
+    parts = [
+        build_expected_form([candidate], candidate, EvidenceOrigin("r1", "C1", "1.1"))["blocks"],
+        format_expected([entry], "/netdiag").blocks,
+        list(build_expected_lines(build_verdict(fake_slack.report(accepted)))),
+        build_watch_summary(merge_visits([fake_slack.report(sick)])),
+    ]
+    for blocks in parts:
+        assert blocks
+        assert markup_left("", blocks) == []
 
 
 @pytest.mark.parametrize("name", NAMES, ids=ascii)

@@ -29,6 +29,7 @@ from bot.core.report.pods_text import summarise_pods
 from bot.core.report.quoted_lines import add_quoted_lines
 from bot.core.report.report import HostReport, Report
 from bot.core.report.request import RunProgress, RunRequest
+from bot.core.report.watch import MAX_WATCHED_HOSTS
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
 from bot.core.visit.quotes import QuotedLine
@@ -51,6 +52,7 @@ from bot.engine.diagnosis.run import (
     record_run,
     shorten_names,
 )
+from bot.engine.diagnosis.watch import watch_hosts
 from bot.engine.faults.history import FaultHistory, checked_scope, set_aside_on_hosts
 from bot.engine.path.addresses import AddressBook
 from bot.engine.path.expected import ExpectedPaths
@@ -86,6 +88,8 @@ class DeskService:
 
     async def diagnose(self, ask: RunRequest, tell: Callable[[RunProgress], None]) -> Report:
         run = ask.run or new_run_id(self.clock)
+        if ask.watch:
+            return await self._watch(replace(ask, run=run), tell)
         files = pin_files(self)
         nodes = replace(ask, target=await self._find_nodes(ask.target))
         task = replace(plan_run(files.inventory, files.playbooks, nodes, run, ask.begun or self.clock.now()), ask=ask)
@@ -124,6 +128,16 @@ class DeskService:
                 report = report.model_copy(update={"still_open": left})
         # Quoted lines are added last, so that nothing that is stored or posted has them.
         return add_quoted_lines(report, quotes) if ask.quote_logs else report
+
+    async def _watch(self, ask: RunRequest, tell: Callable[[RunProgress], None]) -> Report:
+        hosts = select_hosts(self.inventory, await self._find_nodes(ask.target))
+        if len(hosts) > MAX_WATCHED_HOSTS:
+            raise RequestError(f"a watch is limited to {MAX_WATCHED_HOSTS} hosts, and this target has {len(hosts)}")
+        report = await watch_hosts(self.diagnose, ask, tell)
+        if ask.channel and self.annals is not None:
+            with suppress(JournalDown):  # at worst, a sweep reports the same findings again
+                await self.annals.shown(report, ask.channel)
+        return report
 
     async def _read_silences(self, now: datetime) -> Sequence[Silence]:
         """Without the store, a diagnosis still runs, and reports the expected findings like any other."""

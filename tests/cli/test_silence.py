@@ -44,3 +44,26 @@ def test_what_is_wrong_with_a_silence_is_told_with_its_remedy(netdiag: Netdiag, 
     (tmp_path / "inventory" / "policy.yaml").write_text("people: {alice: {terminal: alice}}\n")
     done = netdiag("silence", "add", "all", "--for", "2h", "--reason", "x")
     assert phrases.may_not_silence("alice") in f"{done.output} {done.exception}"
+
+
+def test_an_expected_finding_is_added_listed_apart_from_silences_and_removed(netdiag: Netdiag) -> None:
+    words = ("all", "own-traffic-filtered", "rule=tcp dport 25 drop", "--reason", "no mail", "--format", "json")
+    added = netdiag("expected", "add", *words)
+    assert added.exit_code == 0, added.output
+    (made,) = json.loads(added.stdout)
+    assert (made["findings"], made["until"]) == ('own-traffic-filtered rule="tcp dport 25 drop"', None)
+    assert json.loads(netdiag("expected", "list", "--format", "json").stdout) == [made]
+    assert "no active silences" in netdiag("silence", "list").stdout
+    assert netdiag("expected", "remove", made["id"]).exit_code == 0
+    assert "no expected findings" in netdiag("expected", "list").stdout
+    kinds = [entry["kind"] for entry in json.loads(netdiag("audit", "list", "--format", "json").stdout)]
+    assert [kind for kind in kinds if kind.startswith("Expected")] == ["ExpectedAdded", "ExpectedRemoved"]
+
+
+@pytest.mark.parametrize(
+    ("finding", "problem"),
+    [("connections-failing", "say which"), ("*", "name one finding"), ("host-unread", "cannot be expected")],
+)
+def test_only_a_specific_finding_can_be_expected(netdiag: Netdiag, finding: str, problem: str) -> None:
+    done = netdiag("expected", "add", "all", finding, "--reason", "x")
+    assert problem in f"{done.output} {done.exception}"

@@ -16,7 +16,7 @@ from bot.adapters.slack.inbound.change_commands import ChangeCommands
 from bot.adapters.slack.inbound.clicks import ClickHandler
 from bot.adapters.slack.inbound.diagnose import DiagnosisCommands
 from bot.adapters.slack.inbound.diff import ReadDiff
-from bot.adapters.slack.inbound.inbox import Inbox, Job
+from bot.adapters.slack.inbound.inbox import RUN_KINDS, Inbox, Job
 from bot.adapters.slack.inbound.listeners import SlackListeners
 from bot.adapters.slack.inbound.notice_clicks import NoticeClicks
 from bot.adapters.slack.inbound.queries import QueryCommands, ReadFaults, ReadHostStates, ReadStatus
@@ -48,7 +48,7 @@ from bot.engine.ports.desks import Desk, SilenceDesk, SweepDesk
 from bot.engine.ports.store import FleetHistory, Journal, JournalDown
 
 log = structlog.get_logger()
-SLOW_KINDS = frozenset({"run", "interrupted", "wish", "targets"})
+SLOW_KINDS = frozenset({"run", "watch", "interrupted", "wish", "targets"})
 """Kinds of jobs in the slow lane of the inbox, so that clicks never wait behind them."""
 
 
@@ -129,7 +129,13 @@ class SlackFront:
         self._clicks = ClickHandler(api, desk, journal, directory, self._cards, clock)
         self._halts = HaltMessages(api, journal, desk, turns)
         self._sweep_commands = SlackSweepCommands(
-            directory, clock, silences=parts.silences, changes=desk, name=name, halted=self._halts.look
+            directory,
+            clock,
+            silences=parts.silences,
+            changes=desk,
+            name=name,
+            halted=self._halts.look,
+            read_inventory=lambda: catalog.inventory,
         )
         self._queries = QueryCommands(
             journal,
@@ -155,6 +161,7 @@ class SlackFront:
             "wish": wishes.ask,
             "targets": wishes.list_targets,
             "run": self._runs.ask,
+            "watch": self._runs.watch,
             "interrupted": self._runs.interrupted,
             "ask": replies.answer_query,
             "order": replies.run_command,
@@ -165,7 +172,9 @@ class SlackFront:
         if notices and self._notices:
             handlers["notice"] = NoticeClicks(api, journal, directory, notices, self._notices).press
         self._inbox = Inbox(journal, handlers, SLOW_KINDS, clock=clock, bot=bot)
-        self._listener = SlackListeners(api, self._inbox, catalog, journal, name, self._runs.active, self._tuning.pages)
+        self._listener = SlackListeners(
+            api, self._inbox, catalog, journal, name, self._runs.active, self._tuning.pages, parts.history
+        )
         self._socket: SocketConnection | None = None
         self._comeback = Comeback("slack", self._tuning.pauses)
 
@@ -292,6 +301,7 @@ class SlackFront:
             for slow, many in ((True, self._tuning.runs_at_once), (False, self._tuning.clicks_at_once)):
                 for _ in range(many):
                     tasks.create_task(self._inbox.work(slow=slow))
+            tasks.create_task(self._inbox.work_on_watches())
 
     async def _keep_resuming(self) -> None:
         while True:
@@ -303,7 +313,7 @@ class SlackFront:
         """Resume orphaned jobs. A diagnosis is reported as interrupted instead of being rerun. Raises JournalDown."""
         for job in await self._inbox.recover():
             log.info("slack.recovered", kind=job.kind, key=job.key)
-            self._inbox.go(Job("interrupted", job.key, job.body) if job.kind == "run" else job)
+            self._inbox.go(Job("interrupted", job.key, job.body) if job.kind in RUN_KINDS else job)
 
     async def _wait_for_jobs(self) -> None:
         for _ in range(int(self._tuning.drain * 10)):

@@ -1,7 +1,7 @@
 """Defines the Slack commands and their syntax. `parser` turns typed text into them."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
 from bot.adapters.slack.typed_names import quote_word
@@ -40,10 +40,13 @@ class CommandWord(StrEnum):
     UNDO = "undo"
     APPROVE = "approve"
     AGAIN = "again"
+    EXPECT = "expect"
+    EXPECTED = "expected"
+    UNEXPECT = "unexpect"
 
 
 USAGE: Mapping[CommandWord, str] = {
-    CommandWord.RUN: "TARGET [playbook ...] [name=value ...]",
+    CommandWord.RUN: "TARGET [playbook ...] [name=value ...] [for 2m]",
     CommandWord.PODS: "TARGET pods",
     CommandWord.PATH: "path FROM TO:PORT [capture]",
     CommandWord.HOSTS: "hosts [TARGET]",
@@ -55,6 +58,9 @@ USAGE: Mapping[CommandWord, str] = {
     CommandWord.SILENCE: f"silence {silence.USAGE}",
     CommandWord.SILENCES: "silences",
     CommandWord.UNSILENCE: "unsilence ID",
+    CommandWord.EXPECT: f"expect {silence.EXPECT_USAGE}",
+    CommandWord.EXPECTED: "expected [HOST]",
+    CommandWord.UNEXPECT: "unexpect ID",
     CommandWord.HALT: "halt REASON",
     CommandWord.RESUME: "resume",
     CommandWord.AUDIT: "audit [TARGET] [by PERSON] [since TIME] [until TIME] [csv]",
@@ -82,9 +88,13 @@ class Command:
     playbooks: tuple[str, ...] = ()
     params: Mapping[str, str] = field(default_factory=dict)
     rest: str = ""
-    """The text after the target, as typed: the sweep action, the whole silence, or the reason for a halt."""
+    """The text after the target: the sweep action, the whole silence, a halt's reason, a watch's duration."""
     ignored: tuple[str, ...] = field(default=(), compare=False)
     """The words of a question that netdiag did not understand. They are reported to the user."""
+
+    @property
+    def is_watch(self) -> bool:
+        return self.word is CommandWord.RUN and bool(self.rest)
 
     def typed(self, name: str = "/netdiag") -> str:
         """The text that parses to this command. Forms show it to teach the syntax."""
@@ -95,6 +105,8 @@ class Command:
         if self.word is CommandWord.PROPOSE:
             wish = TypedWish(self.target, "".join(self.playbooks), tuple(self.params.items()), self.rest)
             return f"{name} {write_wish(wish)}"
+        if self.is_watch:
+            return f"{replace(self, rest='').typed(name)} for {self.rest}"
         if self.rest:
             return " ".join(piece for piece in (name, self.word.value, self.target, self.rest) if piece)
         pieces = [] if self.word is CommandWord.RUN else [self.word.value]

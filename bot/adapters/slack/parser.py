@@ -1,6 +1,6 @@
 """Parses the text after `/netdiag` or after a mention of the bot, as typed on a phone.
 
-    [FILLER ...] TARGET [and TARGET ...] [PLAYBOOK ...] [NAME=VALUE ...]
+    [FILLER ...] TARGET [and TARGET ...] [PLAYBOOK ...] [NAME=VALUE ...] [for DURATION]
     [FILLER ...] KEYWORD [TARGET]
     KEYWORD TEXT
     VERB HOST WHAT because REASON       (typed_wishes)
@@ -12,6 +12,7 @@ No word is dropped silently: an unknown one is an error, or is listed in `Comman
 
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 from itertools import takewhile
 
@@ -33,6 +34,7 @@ from bot.core.durations import parse_duration
 from bot.core.errors import RequestError
 from bot.core.faults import silence
 from bot.core.path.question import CAPTURE, parse_question
+from bot.core.report.watch import parse_watch
 from bot.core.text import sanitize_text
 
 MAX_LENGTH = 2_000
@@ -50,12 +52,12 @@ _KEYWORDS: Mapping[str, CommandWord] = {
 _TWO_WORDS = re.compile(r"\b(?:(roll) back|ipvs table)\b", re.IGNORECASE)
 _FREE_BEFORE = frozenset({
     *VERBS, "sockets", "queues", "sysctl", "ipvs-table", "ipvsadm", "undo", "revert", "rollback", "approve", "deny",
-    "reject", "again", "diff",
+    "reject", "again", "diff", "expect", "expected", "unexpect",
 })  # fmt: skip
 """Words that were not commands in netdiag 0.1. A host, group or playbook with such a name takes precedence."""
 _CHANGING = {"stop": CommandWord.HALT, "continue": CommandWord.RESUME, "mute": CommandWord.SILENCE} | {
     word.value: word
-    for word in (CommandWord.HALT, CommandWord.RESUME, CommandWord.SILENCE, CommandWord.UNSILENCE, CommandWord.SWEEP)
+    for word in map(CommandWord, ("halt", "resume", "silence", "unsilence", "expect", "unexpect", "sweep"))
 }
 """Commands that change state, and their synonyms. A synonym or a misspelling must be confirmed."""
 _ARGUMENT_COUNTS: Mapping[CommandWord, tuple[int, int]] = {
@@ -66,6 +68,8 @@ _ARGUMENT_COUNTS: Mapping[CommandWord, tuple[int, int]] = {
     CommandWord.TIMELINE: (1, 2),
     CommandWord.DIFF: (1, 2),
     CommandWord.UNSILENCE: (1, 1),
+    CommandWord.UNEXPECT: (1, 1),
+    CommandWord.EXPECTED: (0, 1),
     CommandWord.SOCKETS: (1, 1),
     CommandWord.QUEUES: (1, 1),
     CommandWord.SYSCTL: (1, 2),
@@ -74,7 +78,7 @@ _ARGUMENT_COUNTS: Mapping[CommandWord, tuple[int, int]] = {
     CommandWord.APPROVE: (0, 1),
 }
 """Minimum and maximum number of arguments; (0, 0) where a command is not listed."""
-_ONE_HOST = frozenset({CommandWord.CHANGES, CommandWord.HISTORY})
+_ONE_HOST = frozenset({CommandWord.CHANGES, CommandWord.HISTORY, CommandWord.EXPECTED})
 """Commands that take a single host. For the others, several targets are joined into one argument."""
 
 
@@ -107,7 +111,10 @@ def parse_command(
     words = names.join_numbers(split_words(_TWO_WORDS.sub(lambda two: "undo" if two[1] else "ipvs-table", said)))
     if len(words) > MAX_WORDS:
         raise RequestError(f"the command is too long ({len(words)} words, the limit is {MAX_WORDS})")
-    return _parse_request(words, names) if keyword is None else _parse_keyword_or_question(keyword, words, names)
+    if keyword is not None:
+        return _parse_keyword_or_question(keyword, words, names)
+    watch = None if names.find_target(words[-1]) else _WATCH.fullmatch(said)
+    return (watch and _parse_watch(watch["diagnosis"], watch["span"], names)) or _parse_request(words, names)
 
 
 def _is_exact_name(names: TypedNames, word: str) -> bool:
@@ -148,12 +155,38 @@ def parse_pause(text: str) -> tuple[int, str]:
 
 
 def _parse_silence(rest: str, names: TypedNames) -> Command:
-    if names.thread.host and not any(map(names.find_target, rest.split()[:1])):
-        rest = f"{names.thread.host} {rest}"
-    hosts, blank, more = re.sub(r",\s+(?=.* for )", ",", rest).partition(" ")
-    typed = f"{names.find_target(hosts) or hosts}{blank}{more}"
+    typed = _complete_hosts(rest, names)
     silence.parse_silence(typed)
     return Command(CommandWord.SILENCE, rest=typed)
+
+
+def _parse_expect(rest: str, names: TypedNames) -> Command:
+    typed = _complete_hosts(rest, names)
+    silence.parse_expected(typed)
+    return Command(CommandWord.EXPECT, rest=typed)
+
+
+def _complete_hosts(rest: str, names: TypedNames) -> str:
+    """The text with its leading hosts as the inventory spells them, or with the host of the thread."""
+    if names.thread.host and not any(map(names.find_target, rest.split()[:1])):
+        rest = f"{names.thread.host} {rest}"
+    hosts, blank, more = _HOST_LIST.sub(lambda found: "".join(found[0].split()), rest).partition(" ")
+    return f"{names.find_target(hosts) or hosts}{blank}{more}"
+
+
+def _parse_watch(diagnosis: str, span: str, names: TypedNames) -> Command | None:
+    """Parse `DIAGNOSIS for 2m`. None if it is another command, such as `timeline web-1 for 2h`."""
+    words = names.join_numbers(split_words(diagnosis))
+    if words and words[0].lower() == "watch" and not names.find_target(words[0]):
+        words = words[1:]
+    words = words or [names.thread.target]
+    command = _parse_request(words, names) if words[0] else Command(CommandWord.FORM)
+    if command.word is CommandWord.FORM:
+        raise RequestError(f"a watch needs a target: {USAGE[CommandWord.RUN]}")
+    if command.word is not CommandWord.RUN:
+        return None
+    parse_watch(span)
+    return replace(command, rest=span)
 
 
 def _parse_halt(rest: str, _names: TypedNames) -> Command:
@@ -171,11 +204,16 @@ def _parse_sweep(rest: str, _names: TypedNames) -> Command:
 
 _FREE_TEXT: Mapping[CommandWord | None, Callable[[str, TypedNames], Command]] = {
     CommandWord.SILENCE: _parse_silence,
+    CommandWord.EXPECT: _parse_expect,
     CommandWord.HALT: _parse_halt,
     CommandWord.SWEEP: _parse_sweep,
 }
 """Commands that end in free text, where an apostrophe is not a quote."""
 
+_HOST_LIST = re.compile(r"^(?:[^\s,]+,\s*)+")
+_WATCH = re.compile(
+    r"(?P<diagnosis>.*?)(?:^|\s)for\s+(?P<span>[0-9][0-9.]*\s?[a-z]+(?:\s?[0-9]+\s?[a-z]+)?)[.!?]?", re.IGNORECASE
+)
 _WHAT_CHANGED = re.compile(r"^what(?:.s|\s+has)?\s+changed\b(.*?)(?:\bsince\b(.*))?$", re.IGNORECASE)
 _CAN_REACH = re.compile(
     r"(?:why\s+)?(?:can|can't|cannot|does|doesn't)\s+(\S+)\s+(?:not\s+)?(?:reach|connect\s+to|talk\s+to)\s+(\S+?)[\s?.!]*",
@@ -300,7 +338,8 @@ def _parse_keyword(word: CommandWord, rest: Sequence[str], names: TypedNames) ->
     if word is CommandWord.HELP:
         return Command(word, "all" if rest else "", ignored=tuple(piece for piece in rest if piece != "all"))
     if len(rest) < least:
-        raise RequestError(f'"{word}" needs {"an id" if word is CommandWord.UNSILENCE else "a target"}: {USAGE[word]}')
+        missing = "an id" if word in (CommandWord.UNSILENCE, CommandWord.UNEXPECT) else "a target"
+        raise RequestError(f'"{word}" needs {missing}: {USAGE[word]}')
     if len(rest) > most:
         raise RequestError(f'unexpected "{sanitize_text(rest[most], 60)}" after "{word}": {USAGE[word]}')
     if word is CommandWord.AGAIN:

@@ -44,6 +44,14 @@ def run(
     whole: Annotated[
         bool, typer.Option("--all", "-v", help="Show all evidence, and the names of the checks that passed.")
     ] = False,
+    span: Annotated[
+        str | None,
+        typer.Option(
+            "--for",
+            metavar="DURATION",
+            help="Repeat the visit every 10 s for this long, at most 10m, to catch an intermittent fault.",
+        ),
+    ] = None,
 ) -> None:
     """Diagnose hosts: print what is wrong, with evidence and proposed fixes.
 
@@ -55,6 +63,7 @@ def run(
       netdiag run localhost
       netdiag run ops@web1
       netdiag run node-3
+      netdiag run node-3 --for 2m
       netdiag run role=ingress listen-queue
       netdiag run all --format json
     """
@@ -62,7 +71,14 @@ def run(
     from bot.app.early_visits import load_application, prepare_diagnosis, start_visits  # noqa: PLC0415
 
     chosen = read_settings(inventory=inventory, playbooks=playbooks_dir, state=state, window=window)
-    ask = RunRequest(terminal_actor(), target, tuple(playbooks or ()), parse_params(param or []), quote_logs=True)
+    names = tuple(playbooks or ())
+    if span is None and names[-2:-1] == ("for",):  # as it is typed in Slack
+        names, span = names[:-2], names[-1]
+    ask = RunRequest(terminal_actor(), target, names, parse_params(param or []), quote_logs=True)
+    if span is not None:
+        from bot.core.report.watch import parse_watch  # noqa: PLC0415 - not needed to start a single visit
+
+        ask = replace(ask, watch=parse_watch(span))
 
     unsaved: list[str] = []
 

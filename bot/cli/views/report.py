@@ -7,8 +7,10 @@ from rich.constrain import Constrain
 from rich.text import Text
 
 from bot.cli.terminal import STATUS_STYLES, Table, command_line, format_status, indent_lines
+from bot.cli.views.watch import watch_lines
 from bot.core.audit import format_command
 from bot.core.change.wording import describe_fix
+from bot.core.faults.expected import list_candidates
 from bot.core.report import order
 from bot.core.report.report import (
     Finding,
@@ -63,9 +65,17 @@ def render_report(
     if unchecked := [host.host for host in quiet if not host.healthy and not host.idle.keys() & set(named)]:
         parts.append(Text.assemble("· ", (_format_hosts(unchecked), "bold"), "  no checks apply"))
     parts += _idle_playbooks(hosts, named)
+    parts += (line for host in hosts for line in _expected_lines(host))
     parts += map(_still_open_line, answer.still_open[:MAX_NAMES])
     parts += (Text(f"· {sanitize_text(override, 1_000)}", style="dim") for override in order.describe_overrides(answer))
-    return Group(*parts)
+    return Group(*parts, *watch_lines(answer, named))
+
+
+def _expected_lines(host: HostReport) -> Iterator[Text]:
+    """One line for each entry that matched, even if it covers several findings."""
+    for one in {one.silence: one for one in reversed(host.expected)}.values():
+        said = f"· {sanitize_text(host.host)}: expected: {sanitize_text(one.harm, 300)} ({sanitize_text(one.why, 300)})"
+        yield Text(f"{said}  {one.silence}", style="dim")
 
 
 def _still_open_line(one: OpenFinding) -> Text:
@@ -132,8 +142,17 @@ def _host_section(
     yield from (indent_lines(_unknown_line(unknown)) for unknown in unknowns)
     if unknowns and host.not_root:
         yield indent_lines(Text(f"→ checked without root: {sanitize_text(host.not_root, 600)}", style="dim"))
+    if whole:
+        yield from _accept_commands(host)
     if detailed or whole:
         yield from _healthy_line(answer, host, whole=whole)
+
+
+def _accept_commands(host: HostReport) -> Iterator[RenderableType]:
+    for candidate in list_candidates([host])[:MAX_NAMES]:
+        words = [word for selector in candidate.selectors for word in ("+", *selector.words)][1:]
+        yield indent_lines(Text(f"if this is expected ({sanitize_text(candidate.harm)}):", style="dim"))
+        yield command_line(format_command(["netdiag", "expected", "add", host.host, *words, "--reason", "REASON"]), 4)
 
 
 def _host_header(host: HostReport, roots: Sequence[Finding]) -> Text:

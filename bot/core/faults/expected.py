@@ -6,7 +6,7 @@ status, gets no fix and opens no fault. Its symptoms are not accepted with it, u
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from bot.core.diagnosis.diagnosis import overall_status, sort_findings
 from bot.core.faults.fault import ENDED_STAGES, NETDIAG_PLAYBOOK, Fault, FaultStage, Notified
@@ -18,6 +18,9 @@ from bot.core.playbook.playbook import Playbook
 from bot.core.report.order import root_causes, symptoms_of
 from bot.core.report.report import SEVERITY_RANK, AcceptedFinding, Finding, HostReport, Severity
 from bot.core.report.subject import CAUSE, GENERAL_KEYS, TO, Subject, describe_subject
+
+_LATER = timedelta(microseconds=1)
+"""The store keeps the latest notification, even if the clock was set back."""
 
 
 def set_aside_expected(
@@ -79,7 +82,7 @@ def is_expected_fault(fault: Fault, host: Host, silences: Iterable[Silence], now
 def close_expected_fault(fault: Fault, now: datetime) -> Fault:
     """Stop tracking a fault without a notification. If it is no longer expected later, it is reported as new."""
     told = {
-        channel: Notified(stage=FaultStage.LEFT, severity=fault.severity, at=now)
+        channel: Notified(stage=FaultStage.LEFT, severity=fault.severity, at=max(now, said.at + _LATER))
         for channel, said in fault.told.items()
         if said.stage not in ENDED_STAGES or said.flapping
     }
@@ -102,7 +105,7 @@ class Candidate:
 
 
 def list_candidates(hosts: Iterable[HostReport], faults: Iterable[Fault] = ()) -> list[Candidate]:
-    """The problems in these reports, and the flapping `faults`, which a report may have missed."""
+    """The problems in these reports, and those among `faults` that come and go, which the reports may have missed."""
     found: dict[str, Candidate] = {}
     for host in hosts:
         for cause in root_causes(host):
@@ -120,7 +123,7 @@ def list_candidates(hosts: Iterable[HostReport], faults: Iterable[Fault] = ()) -
             )
             found[cause.fingerprint] = Candidate(host.host, cause.fingerprint, cause.harm or cause.summary, selectors)
     for fault in faults:
-        if fault.flapping and fault.subject and not fault.under and fault.playbook != NETDIAG_PLAYBOOK:
+        if fault.subject and not fault.expected and fault.playbook != NETDIAG_PLAYBOOK:
             selectors = (_select_exactly(fault.id, fault.subject),)
             candidate = Candidate(fault.host, fault.fingerprint, fault.harm or fault.summary, selectors)
             found.setdefault(fault.fingerprint, candidate)

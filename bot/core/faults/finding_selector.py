@@ -29,7 +29,12 @@ class FindingSelector:
     subject: Subject = field(default_factory=dict)
 
     def __str__(self) -> str:
-        return " ".join([self.findings, *(f"{key}={_quote_value(value)}" for key, value in self.subject.items())])
+        return join_words(self.words)
+
+    @property
+    def words(self) -> tuple[str, ...]:
+        """The unquoted arguments for a command line."""
+        return (self.findings, *(f"{key}={value}" for key, value in self.subject.items()))
 
     def matches(self, finding: str, subject: Subject) -> bool:
         same_destination = TO in self.subject and {self.findings, finding} <= FAILING_DESTINATION

@@ -175,9 +175,8 @@ def _is_gone(fault: Fault, report: HostReport, asked: CheckedScope) -> bool:
         return False
     if any((part.playbook, part.id) == (fault.playbook, fault.id) for part in report.undecided):
         return False
-    return fault.id in report.healthy or any(
-        (found.playbook, found.id) == (fault.playbook, fault.id) for found in report.findings
-    )
+    checked = fault.id in report.healthy or any(accepted.id == fault.id for accepted in report.expected)
+    return checked or any((found.playbook, found.id) == (fault.playbook, fault.id) for found in report.findings)
 
 
 def _is_in_scope(fault: Fault, asked: CheckedScope) -> bool:

@@ -287,6 +287,23 @@ class OpenFinding(FrozenModel):
     since: str
 
 
+class Sighting(FrozenModel):
+    """How many visits of a watch saw a finding, and the period from its first to its last occurrence."""
+
+    host: str
+    fingerprint: str
+    visits: int
+    period: Period
+
+
+class Watch(FrozenModel):
+    """The period that a watch covered, its number of visits, and a sighting for each finding."""
+
+    period: Period
+    visits: int
+    sightings: tuple[Sighting, ...] = ()
+
+
 class Report(FrozenModel):
     """The answer to one request."""
 
@@ -311,6 +328,8 @@ class Report(FrozenModel):
     summary: RunSummary | None = None
     """The summary that is shown first (`bot.core.report.order`)."""
     hosts: tuple[HostReport, ...]
+    watch: Watch | None = Field(default=None, exclude_if=lambda watch: watch is None)
+    """Set if the report merges the visits of a watch."""
 
     def document(self) -> str:
         return self.model_dump_json(by_alias=True, indent=2)

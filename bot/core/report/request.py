@@ -25,6 +25,8 @@ class RunRequest:
     """When its visits were started, if that happened before the request reached the engine."""
     quote_logs: bool = False
     """Whether the returned report has the log lines that hosts allow to be quoted. They are never stored."""
+    watch: int = 0
+    """Seconds for which the visits are repeated: see `bot.core.report.watch`. 0: a single visit."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,3 +39,5 @@ class RunProgress:
     say: str
     hops: tuple[str, ...] | None = None
     """For a path trace, one line for each hop found so far. `done` and `total` then count its phases."""
+    watch: bool = False
+    """Whether this is a watch. `done` and `total` then count seconds."""

@@ -9,6 +9,7 @@ from bot.core.frozen_model import FrozenModel
 from bot.core.report import order
 from bot.core.report.report import (
     SEVERITY_RANK,
+    AcceptedFinding,
     Finding,
     HostReport,
     ManualStep,
@@ -97,6 +98,8 @@ class Verdict(FrozenModel):
     started: str = ""
     joined: Mapping[str, str] = Field(default_factory=dict)
     """The read time of each host that a later run added."""
+    expected: tuple[tuple[str, AcceptedFinding], ...] = ()
+    """The findings that are marked as expected, each with its host."""
 
     @property
     def places(self) -> tuple[Place, ...]:
@@ -131,6 +134,7 @@ def build_verdict(report: Report) -> Verdict:
         scope=report.playbooks if report.partial else (),
         still_open=report.still_open,
         started=report.started,
+        expected=tuple((host.host, one) for host in report.hosts for one in host.expected),
     )
 
 
@@ -174,10 +178,9 @@ def find_absent(places: Sequence[tuple[str, Place]], report: Report) -> frozense
 
 
 def _is_absent(ident: str, mark: str, host: HostReport) -> bool:
-    same = [finding for finding in host.findings if finding.id == ident]
+    found: tuple[Finding | AcceptedFinding, ...] = (*host.findings, *host.expected)
+    same = [finding for finding in found if finding.id == ident]
     undecided = any(part.id == ident for part in host.undecided)
-    if any(accepted.fingerprint == mark for accepted in host.expected):
-        return False
     return (
         not undecided and (bool(same) or ident in host.healthy) and all(finding.fingerprint != mark for finding in same)
     )

@@ -17,9 +17,10 @@ from bot.core.report.order import list_switched_off
 from bot.core.report.subject import list_subject_keys
 from bot.core.trends.finding_kinds import TREND_FINDING_IDS
 from bot.engine.current_policy import current_policy
+from bot.engine.faults.history import REOPEN_WITHIN
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource
-from bot.engine.ports.store import FleetHistory, Journal
+from bot.engine.ports.store import FleetHistory, Journal, VisitResults
 
 HOST_FAULT_IDS = (HOST_UNREAD, CHECKS_UNKNOWN)
 
@@ -58,9 +59,10 @@ class SilenceService:
     async def _close_faults(self, expected: Silence, hosts: Sequence[Host]) -> None:
         """The next run would close them too, but until then they would be listed as open."""
         named, now = {host.name: host for host in hosts}, expected.begun
-        faults = await self.history.faults(hosts=tuple(named))
+        faults = await self.history.faults(hosts=tuple(named), since=now - REOPEN_WITHIN)
         accepted = [fault for fault in faults if is_expected_fault(fault, named[fault.host], [expected], now)]
-        await self.history.put_faults([close_expected_fault(fault, now) for fault in accepted])
+        closed = [close_expected_fault(fault, now) for fault in accepted]
+        await self.history.visited(VisitResults(now, expected.id, (), closed))
 
     async def list(self) -> Sequence[Silence]:
         found = await self.history.silences(now=self.clock.now())

@@ -97,6 +97,8 @@ class RunEvaluator:
             found = tuple(update_removed_fault(fault, at) if fault.id in off else fault for fault in found)
             after += found
             changed += changed_faults(before, found)
+        if closed := [fault for fault in changed if fault.expected]:
+            await self.annals.history.put_faults(closed)  # storing the run does not update what channels know
         left = await self.annals.left(self.inventory, at)
         gone = [update_removed_fault(fault, at) for fault in left]
         return [*after, *gone], [*changed, *changed_faults(left, gone)]

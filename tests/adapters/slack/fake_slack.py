@@ -12,7 +12,7 @@ from bot.core.change.kill_switch import KillSwitchDecision, Standstill
 from bot.core.change.policy import Policy
 from bot.core.change.wish import ChangeWish, NotProposed
 from bot.core.errors import RequestError
-from bot.core.faults.silence import Silence, SilenceRequest
+from bot.core.faults.silence import FOREVER, Silence, SilenceRequest
 from bot.core.hosts.host import FailureCause, HostFailure
 from bot.core.path.answer import (
     HopState,
@@ -374,7 +374,7 @@ class FakeSilences:
             raise RequestError(f"{standing.actor.key} may not silence anything: {standing.fault}")
         if wanted.hosts == "nowhere":
             raise RequestError('no host "nowhere"; did you mean "node-3"?')
-        until = NOW + timedelta(seconds=wanted.seconds)
+        until = FOREVER if wanted.seconds is None else NOW + timedelta(seconds=wanted.seconds)
         made = Silence(
             f"s{len(self.held) + 1}", wanted.hosts, wanted.findings, standing.actor.key, wanted.why, NOW, until
         )

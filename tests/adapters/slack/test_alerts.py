@@ -72,7 +72,7 @@ async def test_critical_harm_is_a_message_of_its_own_that_follows_the_truth(bot:
         await alerts.diagnose(receipt, "r9", sick())
     alert, harm = bot.slack.messages("#netops")
     assert harm.text == f"{HARMED} {phrases.FIX_AWAITS_APPROVAL}."
-    assert actions(harm) == ["run.evidence", "run.again"]
+    assert actions(harm) == ["run.evidence", "run.again", "expected.open"]
     assert said(alert) == "▲ 1 alert firing: Errors firing: Errors node-3: See the diagnosis"
     assert f"p{harm.ts.replace('.', '')}" in str(alert.blocks)
     assert (await bot.card("c0alert00")).thread_ts == harm.ts

@@ -214,7 +214,7 @@ async def test_an_answer_that_can_wait_takes_the_place_of_the_first_reply(bot: B
 
 async def test_the_evidence_opens_at_a_click_also_after_a_restart_and_its_file_comes_into_the_thread(bot: Bot) -> None:
     parent, _ = await asked(bot)
-    assert actions(parent) == ["run.evidence", "run.again"]
+    assert actions(parent) == ["run.evidence", "run.again", "expected.open"]
     await bot.end()
     again = make(bot.slack, bot.journal, bot.clock)
     await again.start()

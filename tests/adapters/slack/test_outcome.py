@@ -93,10 +93,10 @@ def test_who_is_asked_to_decide_is_named() -> None:
         asked = {"c-a": Deciders(("bob", "carol"), token="t1")}
         told = message(parent("a"), waiting, asked=asked)
         assert f"It needs approval from {who} (see thread)." in said(told)
-        assert [button["value"] for button in told.blocks[-2]["elements"]] == ["r1", "node-3", "t1"]
+        assert [button["value"] for button in told.blocks[-2]["elements"]] == ["r1", "node-3", "r1", "t1"]
         told = message(parent("a"), waiting, asked={"c-a": replace(asked["c-a"], taken_by="carol")})
         assert "It needs approval, and carol is on it (see thread)." in said(told)
-        assert len(told.blocks[-2]["elements"]) == 2
+        assert len(told.blocks[-2]["elements"]) == 3
 
 
 @pytest.mark.parametrize("moment", ["denied", "failed", "taken back", "useless", "expired"])

@@ -431,7 +431,7 @@ async def test_a_long_timeline_comes_in_short_and_whole_as_a_file(
 async def test_a_finding_of_a_digest_is_silenced_by_a_form(bot: Bot, desks: tuple[FakeSweeps, FakeSilences]) -> None:
     assert await told(bot)
     root = bot.slack.messages("#netops")[0]
-    assert actions(root) == ["run.evidence", "silence.open"]
+    assert actions(root) == ["run.evidence", "silence.open", "expected.open"]
     await bot.slack.click("bob", "#netops", root.ts, "silence.open")
     await bot.slack.until(lambda: bot.slack.views("bob"))
     await bot.slack.submit_view(

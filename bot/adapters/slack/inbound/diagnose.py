@@ -33,6 +33,7 @@ from bot.adapters.slack.views.blocks import Block, File, Message
 from bot.adapters.slack.views.counts import counts_message
 from bot.adapters.slack.views.path import build_path_footer, list_path_files, path_message
 from bot.adapters.slack.views.verdict import verdict_message
+from bot.adapters.slack.views.watch import build_watch_summary
 from bot.core.change.approval import ChangeState
 from bot.core.errors import RequestError
 from bot.core.path.answer import PathReport, locate_cause
@@ -43,6 +44,7 @@ from bot.core.report.pods import PodsReport
 from bot.core.report.report import Report, Severity
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.report.verdict import Verdict, VerdictCause, build_verdict
+from bot.core.report.watch import parse_watch
 from bot.engine.ports import value_kinds
 from bot.engine.ports.desks import Desk
 from bot.engine.ports.store import Journal, JournalDown
@@ -53,6 +55,8 @@ LONG_RUN = 10.0
 """Seconds after which the result is posted as a new message, because Slack does not notify anyone of an edit."""
 PATH_EDIT_INTERVAL = 1.0
 """Seconds between edits during a path trace, which is short and has only a few updates."""
+MAX_WATCHES, MAX_WATCHES_PER_USER = 8, 2
+"""Watches that may run at the same time."""
 RunOutcome = Report | PodsReport | CountsReport | PathReport | Exception
 
 
@@ -89,6 +93,20 @@ class DiagnosisCommands:
         self._name, self._pages, self._sleep = name, pages, sleep
         self.active: ActiveRuns[RunOutcome] = ActiveRuns()
         self._posts = KeyedMessages(api, journal)
+        self._watchers: list[str] = []
+
+    async def watch(self, job: Job) -> None:
+        """Run a watch, or refuse it: waiting minutes for a turn would miss the fault."""
+        where, _ = from_body(job.body)
+        if len(self._watchers) >= MAX_WATCHES or self._watchers.count(where.user) >= MAX_WATCHES_PER_USER:
+            limit = f"Not started: the limit is {MAX_WATCHES_PER_USER} watches per person, and {MAX_WATCHES} in total."
+            await send_answer(self._api, where, short_answer(limit, "Wait for one to end."), key=f"no:{job.key}")
+            return
+        self._watchers.append(where.user)
+        try:
+            await self.ask(job)
+        finally:
+            self._watchers.remove(where.user)
 
     async def ask(self, job: Job) -> None:
         """Read the hosts and post the report. The requester always gets an answer, also after an error."""
@@ -152,6 +170,8 @@ class DiagnosisCommands:
             if command.word.value in map(str, CountedThing):
                 ask = replace(ask, params={MATCH: command.rest})
                 return await self._desk.count(CountedThing(command.word.value), ask, flight.tell)
+            if command.is_watch:
+                ask = replace(ask, watch=parse_watch(command.rest))
             read = self._desk.pods if command.word is CommandWord.PODS else self._desk.diagnose
             return await read(ask, flight.tell)
         except RequestError as error:
@@ -248,11 +268,15 @@ class DiagnosisCommands:
         with suppress(JournalDown):  # nothing can be approved without the store anyway
             verdict = await self._cards.verdicts.locate_cards(verdict, report.run)
         again = command.typed("").strip()
-        footer = render.build_run_footer(verdict, report.run, again)
+        footer = (
+            *build_watch_summary(report),
+            *render.build_run_footer(verdict, report.run, again, watch=not command.is_watch),
+        )
         message = verdict_message(verdict, footer)
         try:
             await keep_evidence(self._journal, report)
-            await self._journal.replace(value_kinds.SLACK_PACE, str(len(report.hosts)), {"seconds": report.seconds})
+            if report.watch is None:
+                await self._journal.replace(value_kinds.SLACK_PACE, str(len(report.hosts)), {"seconds": report.seconds})
         except Exception:
             log.exception("slack.evidence.unremembered", run=report.run)  # the Evidence button reports this
         urgent = any(cause.severity is Severity.CRITICAL for cause in verdict.causes)

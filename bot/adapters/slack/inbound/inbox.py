@@ -47,6 +47,8 @@ class Job:
 JobHandler = Callable[[Job], Awaitable[None]]
 
 
+WATCH = "watch"
+RUN_KINDS = frozenset({"run", WATCH})
 RUNS_PER_MINUTE = 20
 """Per user, so that nobody can fill the queue or flood the hosts with logins."""
 
@@ -97,7 +99,10 @@ class OpenJobs(BaseModel):
 
 
 class Inbox:
-    """Queues jobs in two lanes, so that clicks never wait behind the `slow` kinds. `bot` is unique on the store."""
+    """Queues jobs in two lanes, so that clicks never wait behind the `slow` kinds. `bot` is unique on the store.
+
+    A watch takes minutes, so it occupies no worker of either lane.
+    """
 
     def __init__(
         self,
@@ -116,6 +121,7 @@ class Inbox:
         self._bot = bot
         self._held = {False: 0, True: 0}
         self._lanes: dict[bool, asyncio.Queue[Job]] = {on: asyncio.Queue() for on in (False, True)}
+        self._watches: asyncio.Queue[Job] = asyncio.Queue()
         self._mine: dict[str, datetime | None] = {}
         """The jobs of this process, each with the last time it was seen on the stored list, or None once done."""
         self._begun = False
@@ -126,7 +132,7 @@ class Inbox:
 
     async def limit(self, job: Job) -> Job:
         """The job itself, or a refusal with the same key that does not wait behind diagnoses. Raises JournalDown."""
-        if job.kind != "run":
+        if job.kind not in RUN_KINDS:
             return job
         place, now = (value_kinds.SLACK_RUNS, job.body["where"]["user"]), self._clock.now().timestamp()
         times: list[float] = []
@@ -172,7 +178,8 @@ class Inbox:
         return taken
 
     def go(self, job: Job) -> None:
-        self._lanes[job.kind in self._slow].put_nowait(job)
+        queue = self._watches if job.kind == WATCH else self._lanes[job.kind in self._slow]
+        queue.put_nowait(job)
 
     async def recover(self) -> list[Job]:
         """Record a heartbeat, and return the orphaned jobs to pass to :meth:`go`, oldest first. Raises JournalDown."""
@@ -234,14 +241,22 @@ class Inbox:
 
     async def work(self, *, slow: bool) -> None:
         while True:
-            job = await self._lanes[slow].get()
-            self._held[slow] -= 1
-            async with (
-                asyncio.TaskGroup() as tasks
-            ):  # a job that fails while being cancelled must not hide the cancellation
-                tasks.create_task(self._carry_out(job, watched=not slow))
-            if job.key in self._mine:
-                await self.finish(job.key)
+            await self._complete(await self._lanes[slow].get(), slow=slow)
+
+    async def work_on_watches(self) -> None:
+        """Start each watch at once. Its handler limits their number."""
+        async with asyncio.TaskGroup() as tasks:
+            while True:
+                tasks.create_task(self._complete(await self._watches.get(), slow=WATCH in self._slow))
+
+    async def _complete(self, job: Job, *, slow: bool) -> None:
+        self._held[slow] -= 1
+        async with (
+            asyncio.TaskGroup() as tasks
+        ):  # a job that fails while being cancelled must not hide the cancellation
+            tasks.create_task(self._carry_out(job, watched=not slow))
+        if job.key in self._mine:
+            await self.finish(job.key)
 
     async def _carry_out(self, job: Job, *, watched: bool) -> None:
         try:

@@ -16,6 +16,7 @@ from bot.adapters.slack.command import Command, CommandWord, is_whole_wish
 from bot.adapters.slack.inbound import clicks
 from bot.adapters.slack.inbound.accept import accept_job, admit_job, go_on, start_job
 from bot.adapters.slack.inbound.active_runs import ActiveRuns
+from bot.adapters.slack.inbound.expected_form import ExpectedForms
 from bot.adapters.slack.inbound.home_buttons import HomeButtons
 from bot.adapters.slack.inbound.inbox import Ack, Body, Inbox, Job
 from bot.adapters.slack.inbound.modals import FormHandlers
@@ -37,7 +38,7 @@ from bot.adapters.slack.views.evidence import CHECK_PATH
 from bot.adapters.slack.views.path import CAPTURE, TRY_AGAIN
 from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
-from bot.engine.ports.store import Journal
+from bot.engine.ports.store import FleetHistory, Journal
 
 log = structlog.get_logger()
 
@@ -53,6 +54,7 @@ class SlackListeners:
     name: str = "/netdiag"
     active: ActiveRuns[Any] = field(default_factory=ActiveRuns)
     pages: str = ""
+    history: FleetHistory | None = None
 
     @property
     def modals(self) -> FormHandlers:
@@ -79,6 +81,7 @@ class SlackListeners:
         CardListeners(self.api, self.journal).attach(app)
         HomeButtons(self.modals).attach(app)
         WishForms(self.modals).attach(app)
+        ExpectedForms(self.modals, self.history).attach(app)
         app.event(re.compile(r".+"))(self.ignored)
         app.action(re.compile(r".*"))(self.unknown)
 

@@ -7,6 +7,7 @@ import structlog
 
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.parser import parse_pause
+from bot.adapters.slack.views import expected as expected_view
 from bot.adapters.slack.views import halt
 from bot.adapters.slack.views import sweeps as sweep_view
 from bot.adapters.slack.views.answers import short_answer
@@ -15,6 +16,8 @@ from bot.core.change.approval import Declined
 from bot.core.errors import NetdiagError, RequestError
 from bot.core.faults import silence
 from bot.core.faults.silence import Silence
+from bot.core.hosts.host import Inventory
+from bot.core.hosts.selector import select_hosts, selector_includes
 from bot.core.people import Actor, Standing
 from bot.core.report.counts import CountedThing
 from bot.core.text import sanitize_text
@@ -25,7 +28,12 @@ from bot.engine.ports.store import JournalDown
 
 log = structlog.get_logger()
 REASON_LIMIT = 300
-SWEEP_WORDS = frozenset(map(CommandWord, ("sweeps", "sweep", "silence", "silences", "unsilence", "halt", "resume")))
+SWEEP_WORDS = frozenset(
+    map(
+        CommandWord,
+        ("sweeps", "sweep", "silence", "silences", "unsilence", "expect", "expected", "unexpect", "halt", "resume"),
+    )
+)
 
 
 @dataclass
@@ -39,14 +47,15 @@ class SlackSweepCommands:
     changes: Desk | None = None
     name: str = "/netdiag"
     halted: Callable[[str], Awaitable[None]] | None = None
+    read_inventory: Callable[[], Inventory] = lambda: Inventory(hosts={})
 
     async def carry(self, command: Command, actor: Actor, channel: str = "") -> Message:
         try:
             match command.word:
                 case CommandWord.SWEEPS:
                     return sweep_view.format_sweep_table(await self.board(), self.clock.now(), self.name)
-                case CommandWord.SILENCES:
-                    return sweep_view.format_silences(await self.silent(), self.name)
+                case CommandWord.SILENCES | CommandWord.EXPECTED:
+                    return await self._list_silences(command)
                 case CommandWord.HALT | CommandWord.RESUME:
                     return await self._set_kill_switch(command, await self.directory.standing(actor.key), channel)
                 case word:
@@ -63,8 +72,17 @@ class SlackSweepCommands:
         return await self.sweeps.list() if self.sweeps is not None else SweepList()
 
     async def silent(self) -> tuple[Silence, ...]:
-        """All active silences. Raises JournalDown."""
-        return tuple(await self.silences.list()) if self.silences is not None else ()
+        """All active silences that have an end. Raises JournalDown."""
+        return tuple(one for one in await self.silences.list() if not one.is_expected) if self.silences else ()
+
+    async def _list_silences(self, command: Command) -> Message:
+        if command.word is CommandWord.SILENCES:
+            return sweep_view.format_silences(await self.silent(), self.name)
+        known = [one for one in await self.silences.list() if one.is_expected] if self.silences else []
+        if command.target:
+            hosts = select_hosts(self.read_inventory(), command.target)
+            known = [one for one in known if any(selector_includes(one.hosts, host) for host in hosts)]
+        return expected_view.format_expected(known, self.name, command.target)
 
     async def _control_sweep(self, command: Command, standing: Standing) -> Message:
         if self.sweeps is None:
@@ -113,8 +131,13 @@ class SlackSweepCommands:
     async def _change_silence(self, command: Command, standing: Standing) -> Message:
         if self.silences is None:
             raise RequestError("Silences are not available: this bot keeps no history of the hosts.")
-        if command.word is CommandWord.UNSILENCE:
-            return sweep_view.confirm_silence_end(await self.silences.end(command.target, standing))
+        if command.word in (CommandWord.UNSILENCE, CommandWord.UNEXPECT):
+            ended = await self.silences.end(command.target, standing)
+            return expected_view.confirm_removal(ended) if ended.is_expected else sweep_view.confirm_silence_end(ended)
+        if command.word is CommandWord.EXPECT:
+            return expected_view.confirm_expected(
+                await self.silences.add(silence.parse_expected(command.rest), standing)
+            )
         added = await self.silences.add(silence.parse_silence(command.rest), standing)
         return sweep_view.confirm_silence(added, self.name)
 
@@ -122,7 +145,7 @@ class SlackSweepCommands:
 def inbox_kind(command: Command) -> str:
     if command.word in SWEEP_WORDS:
         return "order"
-    return _KINDS.get(command.word, "ask")
+    return "watch" if command.is_watch else _KINDS.get(command.word, "ask")
 
 
 _KINDS = {

@@ -26,7 +26,9 @@ from bot.adapters.slack.receipts import MessageReceipt, ParentMessage, RunThread
 from bot.adapters.slack.views import digest as digest_view
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import File, Message
+from bot.adapters.slack.views.forms.silence import MAX_CHOICES
 from bot.adapters.slack.views.verdict import verdict_message
+from bot.core.faults.expected import list_candidates
 from bot.core.report.report import Report, Severity
 from bot.core.report.request import RunProgress
 from bot.core.sweep.digest import Digest
@@ -138,6 +140,10 @@ class SlackSweepMessages:
         await RunThread(posted.channel, posted.ts).keep(self.journal, digest.run)
         await self.follower.verdicts.keep(digest.run, posted, message, verdict, footer, absent=since.absent)
         choices = [[ident, title, list(hosts)] for ident, title, hosts in digest_view.silenceable_findings(digest)]
+        choices += [
+            [one.findings, f"Only: {one.harm}", [one.host]]
+            for one in list_candidates(report.hosts if report else ())[:MAX_CHOICES]
+        ]
         silenceable = {"choices": choices, "channel": posted.channel, "ts": posted.ts}
         await self.journal.replace(value_kinds.SLACK_SILENCEABLE, key, silenceable)
         files = [File(one.name, one.title, png=one.png, alt=one.alt) for one in pictures]

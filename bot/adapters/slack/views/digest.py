@@ -21,6 +21,7 @@ from bot.adapters.slack.views.blocks import (
 )
 from bot.adapters.slack.views.change_card import RUN_AGAIN
 from bot.adapters.slack.views.evidence import full_report_text
+from bot.adapters.slack.views.expected import expected_button
 from bot.adapters.slack.views.next_step import Since
 from bot.adapters.slack.views.report import AGAIN_MAX, SHOW_EVIDENCE, ThreadContent, remedy_messages, run_button
 from bot.adapters.slack.views.status import SEVERITY_LABELS
@@ -132,6 +133,7 @@ def digest_footer(sweep: Sweep, digest: Digest, key: str, *, evidence: bool = Fa
     if silenceable_findings(digest):
         label = {"accessibility_label": "Silence a finding of this sweep"}
         buttons.append(run_button(SILENCE_ACTION, "Silence…", key) | label)
+        buttons += [expected_button(digest.run)] if evidence else []
     blocks += [actions_block(*buttons)] if buttons else []
     small = f"{sweep_title(sweep)}. {count_hosts(digest)}. {_describe_next(sweep, digest)}"
     blocks.append(context_block(" ".join([small, *_suppressed_lines(digest)])))

@@ -42,7 +42,9 @@ from bot.core.report.order import (
     symptoms_of,
 )
 from bot.core.report.report import Finding, HostReport, Report, Severity, UnknownReason
+from bot.core.report.watch import list_sightings
 from bot.core.text import format_count, format_first_names, sanitize_text
+from bot.core.timestamps import format_timestamp
 
 CHECK_PATH, CHECK_PATH_HERE, WHOLE_REPORT = "path.check", "run.path", "run.file"
 """Action ids: *Check the path* in a message and in the modal (value: FROM TO), and *Full report*."""
@@ -126,10 +128,16 @@ def full_report_text(report: Report) -> str:
         lines.append(f"{host.host}: {STATUS_LABELS[host.status]}")
         for finding in (part for root in root_causes(host) for part in (root, *symptoms_of(host, root))):
             lines += _finding_rows(finding)
+        lines += [f"  expected {one.id}: {sanitize_text(f'{one.harm} ({one.why})', 800)}" for one in host.expected]
         lines += [f"  ? {row}" for row in _unknown_rows(host, 10_000)]
         lines += [f"  ✔ {sanitize_text(name)}" for name in host.healthy]
         lines += [f"  could not be checked: {sanitize_text(host.failure.reason, 400)}"] if host.failure else []
         lines.append("")
+    for finding, seen in list_sightings(report):
+        times = f"{format_timestamp(seen.period.start)} to {format_timestamp(seen.period.end)}"
+        lines.append(
+            f"{seen.host} {sanitize_text(finding.summary)}: seen in {format_count(seen.visits, 'visit')}, {times}"
+        )
     return "\n".join([*lines, *(sanitize_text(told, 1_000) for told in order.describe_overrides(report))])
 
 

@@ -113,6 +113,7 @@ _WORDS: Mapping[FixStage, _Words] = {
         heading="nobody approved the fix in time",
     ),
 }
+_EXPECTED = NextStep("Marked as expected. ", "It is no longer posted.", "Marked as expected.")
 _MOST_URGENT = (FixStage.WAITS, *_WORDS)
 
 
@@ -123,8 +124,9 @@ def find_next_step(cause: VerdictCause, since: Since) -> NextStep:
     shared = [follow_fix(fix.change, since.records, since.now) for fix in cause.fixes]
     steps = [step for one in found for step in one.fixes]
     steps += [step for step in shared if step and _place_of(step.record) not in cause.places]
-    if cured == len(found):
-        return _describe_cure(steps)
+    expected = sum(one.state not in GONE and one.fault is not None and one.fault.expected for one in found)
+    if cured + expected == len(found):
+        return _EXPECTED if expected else _describe_cure(steps)
     active = [step for step in steps if step.stage is not FixStage.CURED]
     waiting = [step for step in active if step.stage is FixStage.WAITS]
     if since.halted and waiting:

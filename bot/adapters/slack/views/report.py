@@ -22,10 +22,13 @@ from bot.adapters.slack.views.blocks import (
     text_run,
 )
 from bot.adapters.slack.views.change_card import RUN_AGAIN
+from bot.adapters.slack.views.expected import build_expected_lines, expected_button
 from bot.adapters.slack.views.verdict import name_heading, name_hosts, step_lines, unknown_block
+from bot.adapters.slack.views.watch import watch_progress_message
 from bot.core.report.report import Finding, Report
 from bot.core.report.request import RunProgress
 from bot.core.report.verdict import Verdict, VerdictCause, build_verdict, name_hosts_of_steps
+from bot.core.report.watch import MAX_WATCHED_HOSTS, OFFERED_WATCH
 from bot.core.text import format_count, sanitize_text
 
 SHOW_EVIDENCE = "run.evidence"
@@ -49,6 +52,8 @@ def run_progress_message(
 ) -> Message:
     """The progress message, without a mention so that it notifies nobody. `seconds` is the expected duration, or 0."""
     what = sanitize_text(command.partition(" ")[2] or command, 200)
+    if step is not None and step.watch:
+        return watch_progress_message(what, step)
     owner = f" for {name}" if name else f" for {asker}" if asker and not asker.startswith("slack:") else ""
     if step is not None and step.total > 1:
         what = f"all {step.total} hosts" if what == "all" else what.replace(",", ", ")
@@ -79,17 +84,23 @@ def superseded_message(verdict: Verdict, newer: str, footer: Sequence[Block] = (
     return Message(notification_text(said, "See the latest result."), (rich_text_block(line), *below))
 
 
-def build_run_footer(verdict: Verdict, run: str, again: str) -> tuple[Block, ...]:
+def build_run_footer(verdict: Verdict, run: str, again: str, *, watch: bool = False) -> tuple[Block, ...]:
+    """`again` is the command that repeats the run. With `watch`, a healthy result offers to repeat it as a watch."""
     blocks: list[Block] = []
     if verdict.causes and verdict.unknown:
         blocks.append(unknown_block(verdict, "Unknown"))
     if verdict.causes and verdict.hosts > 1 and (others := _describe_others(verdict)):
         blocks.append(rich_text_block(text_line(others)))
+    blocks += build_expected_lines(verdict)
     wrong = bool(verdict.causes or verdict.unknown)
     buttons = [run_button(SHOW_EVIDENCE, "Evidence", run)] if wrong or verdict.notes else []
     wider = next((part.ask for part in verdict.unknown if part.ask), "")
     if wrong and 0 < len(wider or again) <= AGAIN_MAX:
         buttons.append(run_button(RUN_AGAIN, f"Diagnose {wider}" if wider else "Run again", wider or again))
+    if verdict.causes:
+        buttons.append(expected_button(run))
+    if watch and not wrong and verdict.checks and verdict.hosts <= MAX_WATCHED_HOSTS and len(again) <= AGAIN_MAX:
+        buttons.append(run_button(RUN_AGAIN, f"Watch for {OFFERED_WATCH}", f"{again} for {OFFERED_WATCH}"))
     if buttons:
         blocks.append(actions_block(*buttons))
     checks = f"{format_count(verdict.checks, 'other check')} passed" if verdict.causes else ""

@@ -80,7 +80,7 @@ def format_silence(one: Silence) -> Element:
 
 
 def _describe_silence(one: Silence) -> Iterator[Element]:
-    yield text_run(_describe_findings(one.findings), bold=True, most=100)
+    yield text_run(_describe_findings(one.findings), bold=True, most=400)
     yield text_run(f" on {one.hosts} until ", most=300)
     yield local_time(format_timestamp(one.until), DAY_AND_TIME)
     yield text_run(", by ")
@@ -129,7 +129,7 @@ def confirm_resume(one: SweepStatus) -> Message:
 
 
 def _describe_findings(pattern: str) -> str:
-    return "every finding" if pattern == "*" else sanitize_text(pattern, 100)
+    return "every finding" if pattern == "*" else sanitize_text(pattern, 400)
 
 
 def _describe_pause(one: SweepStatus) -> Iterator[Element]:

@@ -1,0 +1,91 @@
+"""Builds the list of expected findings, their lines in a diagnosis, and the responses to their commands. No I/O."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from bot.adapters.slack.views.blocks import (
+    Block,
+    Element,
+    Message,
+    actions_block,
+    actor_mention,
+    bold_line,
+    build_button,
+    bullet_list,
+    context_block,
+    end_sentence,
+    fallback_text,
+    header_block,
+    local_time,
+    rich_text_block,
+    text_line,
+    text_run,
+)
+from bot.adapters.slack.views.change_card import RUN_AGAIN
+from bot.core.faults.finding_selector import FindingSelector, parse_selectors
+from bot.core.faults.silence import Silence
+from bot.core.report.verdict import Verdict
+from bot.core.text import format_count, sanitize_text
+from bot.core.timestamps import format_timestamp
+
+EXPECTED_ACTION = "expected.open"
+"""Action id of the button that opens the form. Its value is the run."""
+MAX_LISTED, MAX_IN_DIAGNOSIS = 20, 3
+NOTHING_EXPECTED = "No findings are marked as expected."
+
+
+def expected_button(run: str) -> Element:
+    return build_button(
+        EXPECTED_ACTION, "Expected…", sanitize_text(run), meaning="Accept one of these findings as expected"
+    )
+
+
+def list_selectors(selectors: Iterable[FindingSelector]) -> Element:
+    return bullet_list(text_line(text_run(str(selector), code=True, most=600)) for selector in selectors)
+
+
+def build_expected_lines(verdict: Verdict) -> Iterator[Block]:
+    """One line of small print for each entry that matched, even if it covers several findings."""
+    lines: dict[tuple[str, str], str] = {}
+    for host, one in verdict.expected:
+        place = "" if verdict.host else f" on {host}"
+        lines.setdefault((host, one.silence), f"Expected{place}: {one.harm} ({one.why}).")
+    shown = list(lines.values())[:MAX_IN_DIAGNOSIS]
+    more = [f"And {len(lines) - len(shown)} more expected."] if len(lines) > len(shown) else []
+    if shown:
+        yield context_block(" ".join([*shown, *more]))
+
+
+def format_expected(known: Sequence[Silence], name: str, hosts: str = "") -> Message:
+    head = f"Expected findings{f' on {hosts}' if hosts else ''}: {len(known)}"
+    blocks = [header_block(head)] if known else [rich_text_block(text_line(NOTHING_EXPECTED))]
+    for one in known[:MAX_LISTED]:
+        blocks += [_describe_entry(one, ""), _remove_button(one)]
+    if len(known) > MAX_LISTED:
+        left = format_count(len(known) - MAX_LISTED, "more finding")
+        blocks.append(context_block(f"{left}: type {name} expected HOST, or run netdiag expected list"))
+    return Message(fallback_text(head), tuple(blocks))
+
+
+def confirm_expected(one: Silence) -> Message:
+    blocks = (_describe_entry(one, "Marked as expected on "), _remove_button(one))
+    return Message(fallback_text(f"Marked as expected on {one.hosts}: {one.findings}", one.why), blocks)
+
+
+def confirm_removal(one: Silence) -> Message:
+    head = bold_line("No longer expected on ", text_run(one.hosts, code=True), ", and reported again:")
+    block = rich_text_block(head, list_selectors(parse_selectors(one.findings)))
+    return Message(fallback_text(f"No longer expected on {one.hosts}: {one.findings}"), (block,))
+
+
+def _describe_entry(one: Silence, lead: str) -> Block:
+    hosts, why = text_run(one.hosts, code=True), text_run(f": {end_sentence(one.why)}", most=320)
+    since = local_time(format_timestamp(one.begun))
+    return rich_text_block(
+        bold_line(lead, hosts, why) if lead else text_line(hosts, why),
+        list_selectors(parse_selectors(one.findings)),
+        text_line("By ", actor_mention(one.owner), ", ", since, " · ", text_run(one.id, code=True, most=60)),
+    )
+
+
+def _remove_button(one: Silence) -> Block:
+    return actions_block(build_button(RUN_AGAIN, "Remove", f"unexpect {one.id}", meaning=f"Remove {one.id}"))

@@ -1,0 +1,52 @@
+"""Builds the parts of a message that belong to a watch: its progress, and what each visit saw. No I/O."""
+
+from bot.adapters.slack.views.answers import cancel_button
+from bot.adapters.slack.views.blocks import (
+    Block,
+    Element,
+    Message,
+    bold_line,
+    bullet_list,
+    local_time,
+    notification_text,
+    rich_text_block,
+    text_line,
+    text_run,
+)
+from bot.core.report.report import Period, Report
+from bot.core.report.request import RunProgress
+from bot.core.report.watch import list_sightings
+from bot.core.text import format_count
+from bot.core.timestamps import format_timestamp
+
+MAX_SIGHTINGS = 10
+
+
+def watch_progress_message(what: str, step: RunProgress) -> Message:
+    progress = f"{step.total - step.done} s left: {step.say}."
+    line = text_line("Watching ", text_run(what, bold=True), f"… {progress}")
+    return Message(notification_text(f"Watching {what}.", progress), (rich_text_block(line), cancel_button(step.run)))
+
+
+def build_watch_summary(report: Report) -> tuple[Block, ...]:
+    """The period that was covered, and how often and when each finding was seen. Empty for an ordinary run."""
+    if report.watch is None:
+        return ()
+    visits, sightings = report.watch.visits, list_sightings(report)
+    head = bold_line("Watched ", *_describe_period(report.watch.period), f" in {format_count(visits, 'visit')}.")
+    rows = [
+        text_line(
+            text_run(f"{f'{seen.host}: ' if len(report.hosts) > 1 else ''}{finding.title or finding.id}", most=200),
+            text_run(f" ({finding.severity}): {seen.visits} of {visits} visits, "),
+            *_describe_period(seen.period),
+        )
+        for finding, seen in sightings[:MAX_SIGHTINGS]
+    ]
+    left = len(sightings) - len(rows)
+    more = [text_line(f"and {left} more in the full report, under Evidence")] if left else []
+    return (rich_text_block(head, *([bullet_list(rows)] if rows else []), *more),)
+
+
+def _describe_period(period: Period) -> tuple[Element, ...]:
+    start, end = (local_time(format_timestamp(moment), "{time_secs}") for moment in (period.start, period.end))
+    return (start,) if start == end else (start, text_run(" to "), end)

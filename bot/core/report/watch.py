@@ -1,0 +1,114 @@
+"""Sets the limits of a watch (`HOST for 2m`), and merges its visits into one report."""
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+
+from bot.core.durations import MINUTE, format_exact_duration, parse_duration
+from bot.core.errors import RequestError
+from bot.core.report.order import WORST_FIRST, summarise_report
+from bot.core.report.report import (
+    SEVERITY_RANK,
+    Finding,
+    HostReport,
+    Period,
+    Report,
+    Sighting,
+    Status,
+    UndecidedFinding,
+    Watch,
+)
+from bot.core.text import format_count
+from bot.core.timestamps import parse_timestamp
+
+VISIT_INTERVAL = 10
+"""Seconds from the start of one visit to the start of the next."""
+LONGEST_WATCH = 10 * MINUTE
+MAX_WATCHED_HOSTS = 20
+OFFERED_WATCH = "2m"
+
+
+def parse_watch(text: str) -> int:
+    """The duration of a watch in seconds. Raises RequestError."""
+    seconds = int(parse_duration(text))
+    if not VISIT_INTERVAL <= seconds <= LONGEST_WATCH:
+        limits = f"{VISIT_INTERVAL} s and {format_exact_duration(LONGEST_WATCH)}"
+        raise RequestError(f"a watch must last between {limits}; use a sweep for longer periods")
+    return seconds
+
+
+def merge_visits(visits: Sequence[Report]) -> Report:
+    """One report with every finding that any visit saw. `visits` are in order, and have the same hosts."""
+    first, last = visits[0], visits[-1]
+    period = Period(start=parse_timestamp(first.started), end=_find_end(last))
+    by_host: dict[str, list[tuple[Report, HostReport]]] = {host.host: [] for host in last.hosts}
+    for visit in visits:
+        for host in visit.hosts:
+            by_host.setdefault(host.host, []).append((visit, host))
+    merged = [_merge_host(seen) for seen in by_host.values()]
+    report = last.model_copy(
+        update={
+            "started": first.started,
+            "seconds": round((period.end - period.start).total_seconds(), 3),
+            "hosts": tuple(host for host, _ in merged),
+            "watch": Watch(
+                period=period,
+                visits=len(visits),
+                sightings=tuple(sighting for _, sightings in merged for sighting in sightings),
+            ),
+        }
+    )
+    return report.model_copy(update={"summary": summarise_report(report)})
+
+
+def _find_end(visit: Report) -> datetime:
+    return parse_timestamp(visit.started) + timedelta(seconds=visit.seconds)
+
+
+def _merge_host(visits: Sequence[tuple[Report, HostReport]]) -> tuple[HostReport, list[Sighting]]:
+    read = [host for _, host in visits if host.failure is None]
+    if not read:
+        return visits[-1][1], []
+    latest = read[-1]
+    seen: dict[str, list[tuple[Finding, Period]]] = {}
+    for visit, host in visits:
+        during = Period(start=parse_timestamp(visit.started), end=_find_end(visit))
+        for finding in host.findings:
+            seen.setdefault(finding.fingerprint, []).append((finding, finding.period or during))
+    ongoing = {finding.fingerprint for finding in latest.findings if finding.period is None}
+    findings, sightings = [], []
+    for fingerprint, times in seen.items():
+        period = Period(start=min(one.start for _, one in times), end=max(one.end for _, one in times))
+        worst = min((one for one, _ in reversed(times)), key=lambda one: SEVERITY_RANK[one.severity])
+        findings.append(worst.model_copy(update={"period": None if fingerprint in ongoing else period}))
+        sightings.append(Sighting(host=latest.host, fingerprint=fingerprint, visits=len(times), period=period))
+    findings.sort(key=lambda finding: (finding.explained_by is not None, SEVERITY_RANK[finding.severity]))
+    gaps = _describe_gaps([host for _, host in visits])
+    statuses = [latest.status, *(host.status for host in read if host.status is not Status.UNKNOWN)]
+    found = {finding.id for finding in findings}
+    update = {
+        "status": min([*statuses, *(Status.UNKNOWN for _ in gaps)], key=WORST_FIRST.index),
+        "findings": tuple(findings),
+        "proposals": tuple({(one.change, one.refused): one for host in read for one in host.proposals}.values()),
+        "undecided": (*latest.undecided, *gaps),
+        "healthy": tuple(check for check in latest.healthy if check not in found),
+        "expected": tuple({one.fingerprint: one for host in read for one in host.expected}.values()),
+        "covered_since": read[0].covered_since,
+    }
+    return latest.model_copy(update=update), sightings
+
+
+def _describe_gaps(visits: Sequence[HostReport]) -> list[UndecidedFinding]:
+    """A host that was unreachable for part of the watch may have had the very fault that is being looked for."""
+    failures = [host.failure for host in visits if host.failure is not None]
+    if not failures:
+        return []
+    reason = f"{len(failures)} of {format_count(len(visits), 'visit')} failed: {failures[-1].reason}"
+    return [UndecidedFinding(id="host-unread", playbook="netdiag", reason=reason)]
+
+
+def list_sightings(report: Report) -> list[tuple[Finding, Sighting]]:
+    """The findings of a watch with their sightings: worst first, and causes before symptoms."""
+    findings = {finding.fingerprint: finding for host in report.hosts for finding in host.findings}
+    sightings = report.watch.sightings if report.watch else ()
+    found = [(findings[one.fingerprint], one) for one in sightings if one.fingerprint in findings]
+    return sorted(found, key=lambda pair: (SEVERITY_RANK[pair[0].severity], pair[0].explained_by is not None))
