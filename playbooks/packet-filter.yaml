@@ -70,6 +70,47 @@ findings:
       - "iptables-save -c, nft list ruleset"
       - "https://docs.docker.com/engine/network/packet-filtering-firewalls/"
 
+  - id: forwarded-port-filtered
+    title: Firewall is blocking a forwarded port
+    each: packet_filter.blocked_forwards
+    as: b
+    let:
+      server: '(b.address.contains(":") ? "[" + b.address + "]" : b.address) + ":" + string(b.port)'
+      verb: 'b.rejects ? "rejecting" : "dropping"'
+    # A rule without a counter is only blamed for losses that no other rule counted.
+    when: b.packets != null || packet_filter.denials.all(d, d.packets == null)
+    whole: false
+    severity: warning
+    scope: {to: b.address, port: b.port}
+    evidence: {denied: b.packets, rule: b.rule, chain: 'b.table + " " + b.chain', nat_rule: b.nat_rule}
+    harm: "clients cannot connect to {server}"
+    relief: "clients can connect to {server} again"
+    short: "A firewall rule is {verb} their packets after NAT."
+    units:
+      denied: {label: Denied packets, proves: true}
+      rule: {label: Rule}
+      chain: {label: Table and chain}
+      nat_rule: {label: NAT rule}
+    say: "the firewall is {verb} connections that NAT forwards to {server}: {b.rule} in {b.table} {b.chain}"
+    because: >-
+      NAT changes the destination before the packets are filtered, so a rule that allows the published port does not
+      match them. {b.forwarded ? "They pass through the FORWARD chain, where no rule accepts new connections to the
+      container." : "No rule accepts the port that they are redirected to."}
+    by_hand:
+      - say: >-
+          Allow {b.forwarded ? "forwarded" : "incoming"} connections to {server} in the tool that manages the rules{b.forwarded
+          ? ", for example with `ufw route allow`" : ""}
+      - say: '{b.tool == "nft" ? "List the chain that contains the rule" : ""}'
+        run: nft list chain {b.table} {b.chain}
+      - say: '{b.tool == "nft" ? "" : "List the chain that contains the rule"}'
+        run: "{b.tool} -t {b.table} -vnL {b.chain}"
+    explains: [packets-filtered, path-filtered]
+    looks_like:
+      - "A port that is open to some clients or on some interfaces is not reported."
+      - "Ports that are forwarded to another machine are not checked, because netdiag cannot see its listeners."
+    sources:
+      - "iptables-save -c, nft list ruleset"
+
   - id: bridged-frames-filtered
     title: Firewall is dropping bridged traffic
     each: packet_filter.denials
@@ -304,13 +345,17 @@ findings:
         d.service != "" ? "connections to Service " + d.service : d.neighbor_discovery ? "IPv6 neighbor discovery packets"
         : outbound ? "outgoing packets" : "packets from " + d.client
       verb: 'd.rejects ? "rejecting" : "dropping"'
+      # An egress policy stops update checks and telemetry all day. One connection attempt sends a SYN each second.
+      routine: >-
+        outbound && d.service == "" && !d.neighbor_discovery && double(d.packets) <= packet_filter.seconds + 1.0
+        && !tcp_retransmits.connections.exists(c, c.state == "SYN-SENT" && c.peer_internal)
     # None of these can be a scan from the internet.
     where: >-
       d.neighbor_discovery || (d.service != "" || outbound || d.client != "") && !d.network_policy
       && !d.rule.matches("INVALID|invalid|-p (ipv6-)?icmp|icmp(v6)? type|RST RST")
     when: d.packets != null || d.neighbor_discovery || not_applicable("the rule has no counter")
     whole: false
-    severity: warning
+    severity: {warning: "!routine", else: info}
     scope: {tool: d.tool, table: d.table, chain: d.chain, rule: d.rule, kubernetes_service: d.service}
     evidence: {denied: d.packets, rule: d.rule, chain: 'd.table + " " + d.chain'}
     harm: '{what} are being {d.rejects ? "rejected" : "dropped"}'
@@ -346,6 +391,7 @@ findings:
     explains: [packets-filtered, path-filtered]
     looks_like:
       - Rules for invalid packets or ICMP are ignored, unless they deny IPv6 neighbor discovery.
+      - A single blocked connection to a public address, such as an update check, is reported at info severity.
       - A firewall that denies all IPv6 traffic is taken to do so on purpose.
     sources:
       - "iptables-save -c, nft list ruleset"

@@ -26,6 +26,9 @@ findings:
         f.protocol == "udp" && f.direction == "inbound" ? "UDP datagrams" : f.protocol == "udp" ? (f.connections == 1 ?
         "DNS query" : "DNS queries") : (f.kind in ["stalled", "reset"] ? "open connection" : f.port == 53 ? "DNS-over-TCP attempt" : "connection attempt") +
         (f.connections == 1 ? "" : "s")
+      all_clients: f.closed && f.direction == "inbound"
+      reason: >-
+        f.virtual ? "; keepalived still holds this virtual address although no process has the port open" : ""
       state: >-
         {"unanswered": "unanswered", "dns": "unanswered", "refused": "refused", "half-open": "stuck half-open",
         "rejected": "rejected by " + f.rejected_by, "unroutable": "dropped with no route back", "stalled": "stalled",
@@ -33,8 +36,9 @@ findings:
       meaning: >-
         {"unanswered": f.direction == "inbound" ? "The SYNs arrive at a listening port, but this host does not answer
         them." : "The client is sending SYNs but getting no reply.", "dns": "The DNS queries are getting no
-        reply.", "refused": f.protocol == "udp" ? "The datagrams are arriving at a closed port." : "Each attempt is
-        answered with a reset.", "rejected": "Each attempt is answered with an ICMP error.", "half-open": "The SYNs
+        reply.", "refused": f.protocol == "udp" ? "The datagrams are arriving at a closed port." : f.closed ?
+        "Nothing is listening on this address and port." : "Each attempt is answered with a reset.",
+        "rejected": "Each attempt is answered with an ICMP error.", "half-open": "The SYNs
         arrive and this host replies, but the client never completes the handshake.", "unroutable": "The SYNs arrive,
         but this host has no route for its replies.", "stalled": "Data on open connections is being retransmitted and is
         not acknowledged.", "reset": "The other side answers data on open connections with a reset, as if it had no
@@ -45,7 +49,7 @@ findings:
     scope:
       netns: f.netns
       kind: f.kind
-      source: f.source
+      source: 'all_clients ? "" : f.source'
       to: f.to
       port: f.port
       protocol: f.protocol
@@ -54,10 +58,11 @@ findings:
       connections: f.connections
       seconds: f.seconds
       direction: f.direction
+      client: f.source
       client_process: f.process
       rejected_by: f.rejected_by
       namespace: f.netns_label
-    say: "{client} → {server}{place}: {f.connections} {noun} {state}"
+    say: "{client} → {server}{place}: {f.connections} {noun} {state}{reason}"
     because: >-
       {meaning}{f.protocol == "tcp" && f.port == 53 ? " DNS clients retry over TCP when a UDP response is truncated, so
       only names with large responses may be failing." : ""}
@@ -67,6 +72,7 @@ findings:
     units:
       connections: {label: Failing, unit: connections, proves: true}
       seconds: {label: Failing for at least, unit: seconds}
+      client: {label: Client}
       client_process: {label: Process}
       direction: {label: Direction}
       rejected_by: {label: Rejected by}
@@ -77,8 +83,8 @@ findings:
       - say: "If this destination is down on purpose, list `{server}` under `failing` in the `expect` section of the inventory"
     explains: [syn-retransmits, peer-silent, retransmission-spike, listen-drops, packets-filtered]
     looks_like:
-      - "One or two failing connections, such as health checks to a dead backend, are reported at info severity unless netdiag traces them to a misconfiguration."
-      - "Port scans are ignored. Inbound connection attempts are reported only if this host cannot send its replies, or if a client with a private address keeps trying one listening port."
+      - "One or two failing connections, such as health checks to a dead backend, are reported at info severity unless netdiag traces them to a misconfiguration, or every attempt fails at an address of this host."
+      - "Port scans are ignored. Inbound connection attempts are reported only if this host cannot send its replies, or if clients keep trying the same port."
       - "Clients that go away without closing their connections are ignored as long as they account for a minority of the server's connections."
       - "Attempts that Happy Eyeballs abandons are not reported, because they are closed before the first retransmission."
       - "One-way UDP traffic, such as syslog or statsd, is not reported. For UDP, netdiag expects replies only to DNS queries."

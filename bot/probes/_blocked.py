@@ -9,9 +9,9 @@ from bot.core.firewall.decision import decide
 from bot.core.firewall.packet import Packet, Route
 from bot.core.firewall.rules import Limit, Rule, Ruleset
 from bot.core.firewall.walk import TooComplexError, Walk
+from bot.core.path.internal import is_internal
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import NONE, Facts, JoinedFacts
-from bot.probes._sockets import is_internal
 from bot.probes._text import get_known_facts
 from bot.probes.listen_queues import ListenFacts
 from bot.probes.netns import NetnsFacts
@@ -63,7 +63,7 @@ def list_reachable_denials(ruleset: Ruleset, families: Sequence[str]) -> list[Ru
         rules = [outcome.rule for packet in packets for outcome in Walk(ruleset, {}).send(packet)]
     except TooComplexError:
         return []
-    return list(dict.fromkeys(_get_key(rule) for rule in reversed(rules) if rule))
+    return list(dict.fromkeys(name_rule(rule) for rule in reversed(rules) if rule))
 
 
 def list_neighbor_denials(ruleset: Ruleset, interfaces: Mapping[str, str]) -> list[RuleKey]:
@@ -75,7 +75,7 @@ def list_neighbor_denials(ruleset: Ruleset, interfaces: Mapping[str, str]) -> li
         packets = any_tcp, replace(any_tcp, protocol="icmpv6", state="untracked")
         tcp, neighbor = (decide(Walk(ruleset, {address: Route("local", "lo")}), one).request for one in packets)
         if tcp.kind in ("accept", "unknown") and neighbor.kind != "unknown":
-            found += [_get_key(one.rule) for one in neighbor.denials if one.rule]
+            found += [name_rule(one.rule) for one in neighbor.denials if one.rule]
     return found
 
 
@@ -112,21 +112,22 @@ def find_blocked_listeners(
         denials: list[tuple[Rule, Limit | None, str, RuleKey]] = [
             (rule, limit, denial.verdict, key)
             for rule, limit, denial in decision.rate_limits
-            if denial.rule and growth.get(key := _get_key(rule if limit.above else denial.rule))
+            if denial.rule and growth.get(key := name_rule(rule if limit.above else denial.rule))
         ]
         # Rules that close a port are intended. keepalived closes a whole address, often without anyone knowing.
         denials += [
             (one.rule, None, one.verdict, key)
             for one in decision.request.denials
-            if one.rule and one.rule.owner == "keepalived" and (key := _get_key(one.rule)) in growth
+            if one.rule and one.rule.owner == "keepalived" and (key := name_rule(one.rule)) in growth
             if decision.request.kind != "unknown"
         ]
         for rule, limit, verdict, key in denials:
             listed = limit is not None and "--hitcount" in rule.text
             clients = [one for one, hits in recent.items() if limit and listed and hits >= (limit.count or 0)]
             private = [str(ip_address(one)) for one in clients if is_internal(one)]
+            table, chain, text = name_rule(rule)
             blocked = BlockedListener(
-                address=address, port=port, process=process, chain=" ".join(_get_key(rule)[:2]), rule=_get_key(rule)[2],
+                address=address, port=port, process=process, chain=f"{table} {chain}", rule=text,
                 owner=rule.owner, rejects=verdict == "reject", packets=growth[key], limited=limit is not None,
                 count=limit.count if limit else None, seconds=limit.seconds if limit else None, clients=private[:10],
                 strangers_only=listed and not private,
@@ -135,5 +136,6 @@ def find_blocked_listeners(
     return list(found.values())
 
 
-def _get_key(rule: Rule) -> RuleKey:
+def name_rule(rule: Rule) -> RuleKey:
+    """The table, chain and text of a rule, as a `Denial` has them."""
     return sanitize_text(rule.table, 80), sanitize_text(rule.chain, 80), sanitize_text(rule.text, 200)

@@ -5,7 +5,6 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from bot.core.path.question import is_address
 from bot.core.visit.probe import ParseError
 from bot.core.visit.scripts import read_script
 from bot.probes._flow import require_address
@@ -16,11 +15,6 @@ REMOVE_NAMES = read_script(__name__, "_sockets.remove_names.awk")
 
 GROUP_SOCKETS = REMOVE_NAMES + read_script(__name__, "_sockets.group.awk")
 """An awk program for the output of `ss -tanoie`. It prints a `group` line for each :class:`SocketGroup`."""
-
-_INTERNAL = [
-    ipaddress.ip_network(text)
-    for text in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7")
-]
 
 
 class SocketGroup(NamedTuple):
@@ -48,11 +42,6 @@ def parse_group(words: Sequence[str]) -> SocketGroup:
             times = parse_seconds(rest[0]), parse_seconds(rest[1])
             return SocketGroup(kind, inbound == "1", *ends, parse_number(size), *times, *map(parse_number, rest[2:]))
     raise ParseError(f"expected a group of connections, got {' '.join(words)[:60]!r}")
-
-
-def is_internal(text: str) -> bool:
-    """Whether a text is an address that scanners on the internet cannot have."""
-    return is_address(text) and any(ipaddress.ip_address(text) in network for network in _INTERNAL)
 
 
 def parse_ip(text: str) -> str:

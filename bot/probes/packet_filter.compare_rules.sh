@@ -22,7 +22,7 @@ read -r ended rest </proc/uptime; second=$(dump 2>/dev/null)
 # the sources that a `recent` rule saw in between, each with the number of its stored hits
 { echo "$recent"; echo again; list_recent; } |
   awk '$1 == "again" { again = 1 } !again { old[$0] } /^src=/ && !($0 in old) { print "recent", substr($1, 5), NF - 7 }'
-printf '%s\n' "$first" again "$second" "between $began $ended" | awk "$PARSE_RULES"'
+denials=$(printf '%s\n' "$first" again "$second" "between $began $ended" | awk "$PARSE_RULES"'
   function tail(count) { return substr(count, length(count) > 15 ? length(count) - 14 : 1) + 0 }
   function deny(count, text,   key) {
     if (count == "-" && text ~ /ct state invalid/) return # matches stray packets of closed connections
@@ -40,7 +40,10 @@ printf '%s\n' "$first" again "$second" "between $began $ended" | awk "$PARSE_RUL
       split(at[k], part, SUBSEP)
       print "deny\t" found[k] "\t" part[1] "\t" part[2] "\t" part[3] "\t" hooks(at[k], 0) "\t" rule[k]
     }
-  }'
+  }')
+printf '%s\n' "$denials"
+# a denial of forwarded packets matters if NAT was leading them to a container's listener
+case $denials in *"deny	"*forward*) case $second in *DNAT* | *dnat*) awk -v guests="$guests" "$LIST_SERVED" ;; esac ;; esac
 # shellcheck disable=SC2154 # set by other parts of the program: ip
 addresses=$($ip -o addr show); echo "$addresses"
 rules=$(printf '%s\n' "$second" | awk -v any_port=1 \

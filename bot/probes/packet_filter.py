@@ -11,20 +11,27 @@ import re
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from ipaddress import ip_address
+from ipaddress import ip_address, ip_interface
 
 from pydantic import Field
 
 from bot.core.firewall.decision import parse_ruleset
 from bot.core.firewall.rules import find_owner, find_service
+from bot.core.path.internal import is_internal
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._blocked import BlockedListener, find_blocked_listeners, list_neighbor_denials, list_reachable_denials
 from bot.probes._filter_rules import PRINT_RULES, PRUNE_RULES, READ_RULES
-from bot.probes._sockets import is_internal
 from bot.probes._text import FIND_IP, parse_address_row, parse_number, require_evidence, require_tools
+from bot.probes._translated import (
+    BlockedForward,
+    Interface,
+    find_blocked_forwards,
+    list_own_listeners,
+    parse_guest_listeners,
+)
 from bot.probes.forwarding import LINK_LOCAL
 from bot.probes.netns import NetnsFacts
 from bot.probes.routes import RoutesFacts
@@ -96,6 +103,8 @@ class PacketFilterFacts(Facts):
     """The address family, "ipv4" or "ipv6", that has no rule for established connections while the other has one."""
     lossy_bridge: str = ""
     """A bridge that lost a quarter of its traffic while br_netfilter was on; empty if there is none."""
+    blocked_forwards: list[BlockedForward] = Field(default=[])
+    """Listeners that NAT forwards a port of the host to, and whose clients are all denied afterwards."""
 
 
 _BRIDGES = ("/proc/net/dev", "/sys/class/net/*/master/uevent")
@@ -113,6 +122,7 @@ SCRIPT = (
         "packet_filter.compare_rules.sh",
         PARSE_RULES=READ_RULES,
         PRUNE_RULES=PRUNE_RULES,
+        LIST_SERVED=read_script(__name__, "packet_filter.list_served.awk", MAX_GUESTS=50),
         MAX_RULE_BYTES=150_000,
         MAX_TRACKED=5000,
     )
@@ -140,10 +150,13 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
     if parsed.unread and all(one.packets is None for one in parsed.denials):
         raise NoEvidence(parsed.unread)
     blocked: list[BlockedListener] = []
+    forwards: list[BlockedForward] = []
     if lines[end:]:
         ruleset = parse_ruleset(lines[end + 1 :])
         growth = {(one.table, one.chain, one.rule): one.packets for one in parsed.denials}
         blocked = find_blocked_listeners(ruleset, growth, parsed.interfaces, parsed.recent, seen)
+        listening = parse_guest_listeners(lines[:end]) | list_own_listeners(parsed.networks, seen)
+        forwards = find_blocked_forwards(ruleset, growth, parsed.networks, listening)
         if None in growth.values() and (likely := list_reachable_denials(ruleset, lines[end].split()[1:])):
             uncounted = {(one.table, one.chain, one.rule): one for one in parsed.denials if one.packets is None}
             parsed.denials = [one for one in parsed.denials if one.packets is not None]
@@ -176,6 +189,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
         addresses=list(parsed.interfaces),
         stateless=sorted({"ipv4", "ipv6"} - parsed.answers) if parsed.answers and "" not in parsed.answers else [],
         blocked=blocked,
+        blocked_forwards=forwards[:SHOWN] if is_losing else [],
         lossy_bridge=sanitize_text(lost[3] or "", 40),
     )
 
@@ -189,6 +203,7 @@ class _Rules:
     answers: set[str] = field(default_factory=set)
     denials: list[Denial] = field(default_factory=list)
     interfaces: dict[str, str] = field(default_factory=dict)
+    networks: dict[Interface, str] = field(default_factory=dict)
     stopped: set[tuple[str, str]] = field(default_factory=set)
     recent: dict[str, int] = field(default_factory=dict)
     unread: str = ""
@@ -204,6 +219,7 @@ def _parse_rules(lines: Sequence[str]) -> _Rules:
             parsed.denials.append(_build_denial(denial))
         elif row := parse_address_row(line):
             parsed.interfaces |= {row[1].partition("/")[0]: row[0]} if row[0] != "lo" else {}
+            parsed.networks |= {ip_interface(row[1]): row[0]} if row[0] != "lo" else {}
         elif hits := re.fullmatch(r"recent ([\da-f.:]{2,39}) (\d{1,5})", line):
             parsed.recent[hits[1]] = int(hits[2])
         elif word == "unread":
@@ -217,7 +233,7 @@ def _parse_rules(lines: Sequence[str]) -> _Rules:
             parsed.seconds = float(rest)
         elif (fields := line.split("\t"))[0] == "answers":
             parsed.answers.add(_find_family(" ".join(fields[1:])))
-        elif line.strip() and word not in ("tool", "tracked"):
+        elif line.strip() and word not in ("tool", "tracked", "holds", "serves"):
             raise ParseError(f"expected a firewall rule, got {line[:60]!r}")
     return parsed
 

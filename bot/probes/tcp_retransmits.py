@@ -8,6 +8,7 @@ fragmentation.
 import re
 from collections.abc import Mapping, Sequence
 
+from bot.core.path.internal import is_internal
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Sampling, Scope
 from bot.core.visit.scripts import read_script
@@ -54,6 +55,8 @@ class Retransmitting(InNamespace):
     """Segments that the peer has selectively acknowledged (SACK)."""
     large_acknowledged: bool = False
     """Whether the peer has acknowledged full-sized segments on this connection."""
+    peer_internal: bool = False
+    """Whether the peer has a private address."""
 
 
 class Path(InNamespace):
@@ -152,6 +155,7 @@ def _build_connection(row: "re.Match[str]", labels: Mapping[str, str]) -> Retran
         pmtu=parse_number(row[9]),
         sacked=parse_number(row[10] or "0"),
         large_acknowledged=row[11] == "1",
+        peer_internal=is_internal(address),
     )
 
 

@@ -377,6 +377,10 @@ sent-packets-dropped:
     - {sent: X, 100000: warning, 100001: healthy}
 
 # packet-filter
+own-traffic-filtered:
+  given: {outbound: true, d: {service: "", neighbor_discovery: false, network_policy: false, rule: drop, packets: 3}, tcp_retransmits.connections: []}
+  pairs:
+    - {packet_filter.seconds: X, 1.995: warning, 2.0: info}
 bridged-frames-filtered:
   given: {bridge: br0, packet_filter: {lost: 10, unanswered: []}, d: {hooks: [forward], rule: policy DROP}}
   pairs:

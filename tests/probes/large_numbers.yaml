@@ -155,6 +155,7 @@
   output: "tool iptables\nseconds 2\ndeny 5 iptables filter INPUT input policy DROP"
 - {program: 'printf "%s ", $4', input: "<N>: eth0 inet a/24", output: a}
 - {program: 'print "stopped "', vars: {guests: <N> 0, most: 0}, input: "", output: ""}
+- {program: 'print "serves"', vars: {guests: <N> 0}, input: "", output: ""}
 - {program: 'print "source"', vars: {limits: 7 10 11 2}, input: "<N>: 0100007F:000A 0200007F:0050 01 <N>", output: "group 7 0100007F 0200007F:0050 1 1 0 0 0\nsource 7 0100007F 1 1 1 0"}
 - {program: 'print ports_range', separator: ":", vars: {pid: 7, n: <N>}, input: "ip_local_port_range:10 19\ntcp_tw_reuse:2\ntcp_timestamps:1", output: 7 10 19 10 2 1 <N>}
 - {program: 'routes[table]++', input: "default table <N>\ndefault table <N+1>", output: "<N> 1\n<N+1> 1"}

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping
 
 from bot.core.diagnosis.diagnosis import scopes_agree
 from bot.core.path.answer import PathHop, PathReport, PathStatus, find_steps, locate_cause, name_hop
+from bot.core.path.internal import is_internal
 from bot.core.path.question import ObservedFlow, PathQuestion, Protocol, is_address
 from bot.core.path.verdict import FILTERED, NOT_LISTENING, is_certain
 from bot.core.playbook.playbook import Playbook
@@ -18,6 +19,7 @@ UNITS = {"broken_at": EvidenceUnit(label="Fails at"), "observations": EvidenceUn
 def ask_about_finding(host: str, finding: Finding, *, may_connect: bool) -> PathQuestion | None:
     """The question that follows the connections of a finding. None for other findings, and for explained ones."""
     known = {**finding.evidence, **finding.scope}
+    known["source"] = known.get("source") or known.get("client")  # a closed port is one problem for all its clients
     if (
         finding.id != FAILING
         or finding.explained_by
@@ -53,7 +55,10 @@ def add_path(finding: Finding, question: PathQuestion, answer: PathReport) -> Fi
         )
     hop, cause = found
     elsewhere = hop.host != question.host
-    misconfigured = is_certain(cause) and cause.id not in SERVER_DOWN and not (elsewhere and cause.id == FILTERED)
+    # An egress policy is meant to stop the occasional update check.
+    calls_home = finding.severity is Severity.INFO and not is_internal(finding.scope["to"])
+    intended = cause.id == FILTERED and (elsewhere or calls_home)
+    misconfigured = is_certain(cause) and cause.id not in SERVER_DOWN and not intended
     steps = (step if elsewhere else step.model_copy(update={"on": ""}) for step in find_steps(answer))
     return finding.model_copy(
         update={

@@ -7,13 +7,13 @@ compared rather than sockets, because clients time out and retry.
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 
+from bot.core.path.internal import is_internal
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
 from bot.core.visit.quotes import MAX_LOG_NAME
 from bot.probes._logs import are_logs_denied
-from bot.probes._sockets import SocketGroup, is_internal
+from bot.probes._sockets import SocketGroup
 from bot.probes._text import explain_barred, get_known_facts, require_evidence, split_barred
 from bot.probes._unprivileged import split_not_read
 from bot.probes.failing_flows.facts import (
@@ -26,6 +26,8 @@ from bot.probes.failing_flows.facts import (
     QueuedTransfer,
     StalledListener,
 )
+from bot.probes.failing_flows.outages import list_closed_ports, mark_total_failure
+from bot.probes.failing_flows.place import Place
 from bot.probes.failing_flows.rows import SKIPPED, Heard, NamespaceRows, Unreplied, parse_rows
 from bot.probes.failing_flows.script import GATHER, SCRIPT
 from bot.probes.kernel_tables import KernelTablesFacts
@@ -50,25 +52,6 @@ IDLE_TICKS = 3
 """Clock ticks of CPU time in 0.3 s up to which a server is idle."""
 
 
-@dataclass(frozen=True, slots=True)
-class _Place:
-    """A namespace, as every fact names it."""
-
-    netns: str
-    label: str
-    pid: int
-
-    def flow(
-        self, kind: str, direction: str, ends: tuple[str, str, int], connections: int, **more: object
-    ) -> FailingFlow:
-        """A group in this namespace. `ends` are the client's address, and the server's address and port."""
-        source, to, port = ends
-        return FailingFlow.model_validate(
-            {"netns": self.netns, "netns_label": self.label, "pid": self.pid, "kind": kind, "direction": direction}
-            | {"protocol": "tcp", "source": source, "to": to, "port": port, "connections": connections, **more}
-        )
-
-
 def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
     """Parse the last reading. Raises ParseError."""
     require_evidence(seen, "netns")
@@ -83,7 +66,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
         logged[kind].append(entry)
     namespaces, unreplied = parse_rows(line for line in lines if not _LOGGED.fullmatch(line))
     labels, known = label_namespaces(seen), get_namespaces(seen)
-    places = {key: _Place(key, space.label, 0 if space.host else space.pid) for key, space in known.items()}
+    places = {key: Place(key, space.label, 0 if space.host else space.pid) for key, space in known.items()}
     flows: list[FailingFlow] = []
     unanswered: list[FailingFlow] = []
     listeners: list[StalledListener] = []
@@ -92,15 +75,14 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
     closing: list[ClosingServer] = []
     queued: list[QueuedTransfer] = []
     for netns, rows in namespaces.items():
-        place = places.get(netns) or _Place(netns, labels[netns], 0)
+        place = places.get(netns) or Place(netns, labels[netns], 0)
         for group in rows.groups.values():
             if group.kind == "waiting":
                 listeners.append(_describe_listener(place, group, rows))
             elif flow := _judge_sockets(place, group, rows, seen):
                 flows.append(flow)
-        flows += filter(
-            None, (_judge_packets(place, heard, rows) for heard in rows.heard if heard.kind not in _NO_REPLY)
-        )
+        flows += filter(None, (_judge_packets(place, heard, rows, seen) for heard in rows.heard))
+        flows += (flow for flow in list_closed_ports(place, rows, seen, rare=False) if flow.confirmed)
         unanswered += _list_unanswered(place, rows)
         flows += _list_queries(place, rows)
         full += _list_full_servers(place, rows)
@@ -129,7 +111,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
     )
 
 
-def _judge_sockets(place: _Place, group: SocketGroup, rows: NamespaceRows, seen: JoinedFacts) -> FailingFlow | None:
+def _judge_sockets(place: Place, group: SocketGroup, rows: NamespaceRows, seen: JoinedFacts) -> FailingFlow | None:
     """The group as a failing flow, or None if it is what every server sees of scanners and vanished clients."""
     many = group.size >= MIN_CONNECTIONS
     if group.kind == "half-open":
@@ -160,7 +142,7 @@ def _judge_sockets(place: _Place, group: SocketGroup, rows: NamespaceRows, seen:
     )
 
 
-def _find_earlier_seconds(place: _Place, group: SocketGroup, seen: JoinedFacts) -> float | None:
+def _find_earlier_seconds(place: Place, group: SocketGroup, seen: JoinedFacts) -> float | None:
     """For how long the peer had been silent in the first sample. None if it was not."""
     first = get_known_facts(seen, "silent_peers")
     peers = first.peers if isinstance(first, SilentPeersFacts) else []
@@ -168,27 +150,28 @@ def _find_earlier_seconds(place: _Place, group: SocketGroup, seen: JoinedFacts) 
     return next((one.seconds for one in same), None)
 
 
-def _judge_packets(place: _Place, heard: Heard, rows: NamespaceRows) -> FailingFlow | None:
+def _judge_packets(place: Place, heard: Heard, rows: NamespaceRows, seen: JoinedFacts) -> FailingFlow | None:
     """The failing flow that these packets show, or None for connections that a listener takes and for scans."""
     many = heard.packets >= MIN_CONNECTIONS
     if heard.kind == "closed":  # a sender of logs or metrics often outlives its receiver, so this is only a suspicion
         ends = heard.peer, heard.local, heard.port
         return place.flow("refused", "inbound", ends, heard.packets, protocol="udp") if many else None
-    if heard.kind not in ("attempted", "unroutable"):
+    if heard.kind in ("refused", "rejected", "reset"):
         ends = heard.local, heard.peer, heard.port
         more = {"protocol": heard.protocol, "rejected_by": heard.sender, "confirmed": many}
-        return place.flow(heard.kind, "outbound", ends, heard.packets, **more)
+        flow = place.flow(heard.kind, "outbound", ends, heard.packets, **more)
+        return flow if heard.kind == "reset" else mark_total_failure(flow, rows, seen)
     ends = heard.peer, heard.local, heard.port
     bound = {address for address, port in rows.listeners if port == heard.port}
     served = not bound.isdisjoint({heard.local, "*", "::" if ":" in heard.local else "0.0.0.0"})  # noqa: S104
     if heard.kind == "unroutable":
         return place.flow("unroutable", "inbound", ends, heard.packets, confirmed=served)
-    if served or heard.peer == heard.local or not is_internal(heard.peer):
+    if heard.kind != "attempted" or served or heard.peer == heard.local or not is_internal(heard.peer):
         return None
     return place.flow("refused", "inbound", ends, heard.packets)
 
 
-def _list_unanswered(place: _Place, rows: NamespaceRows) -> Iterator[FailingFlow]:
+def _list_unanswered(place: Place, rows: NamespaceRows) -> Iterator[FailingFlow]:
     """The SYNs of internal clients that arrived and got no reply. Firewalls drop those of strangers all the time."""
     for heard in rows.heard:
         if heard.kind in _NO_REPLY and is_internal(heard.peer):
@@ -196,14 +179,14 @@ def _list_unanswered(place: _Place, rows: NamespaceRows) -> Iterator[FailingFlow
             yield place.flow("unanswered", _NO_REPLY[heard.kind], ends, heard.packets, confirmed=True)
 
 
-def _list_queries(place: _Place, rows: NamespaceRows) -> Iterator[FailingFlow]:
+def _list_queries(place: Place, rows: NamespaceRows) -> Iterator[FailingFlow]:
     """DNS sockets that were still waiting 0.3 s later. Only an unanswered fresh query confirms them."""
     for server in dict.fromkeys(server for _, server in rows.waiting_queries):
         sources = [source for source, other in rows.waiting_queries if other == server]
         yield place.flow("dns", "outbound", (sources[0], server, 53), len(sources), protocol="udp")
 
 
-def _judge_unreplied(places: Sequence[_Place], entries: Unreplied, seen: JoinedFacts) -> FailingFlow | None:
+def _judge_unreplied(places: Sequence[Place], entries: Unreplied, seen: JoinedFacts) -> FailingFlow | None:
     """The failing flow that these conntrack entries show, or None if something harmless explains them."""
     place = next((one for one in places if one.pid == entries.pid), None)
     if place is None or not (entries.translated or is_internal(entries.source)):
@@ -229,14 +212,18 @@ def _judge_unreplied(places: Sequence[_Place], entries: Unreplied, seen: JoinedF
 def _drop_repetitions(flows: Sequence[FailingFlow]) -> list[FailingFlow]:
     """Keep the strongest evidence for each flow. A container's inbound view of a local client's flow is left out."""
     ranked = sorted(flows, key=lambda one: (not one.confirmed, -one.connections, not one.process))
+    outages = {(one.netns, one.to, one.port) for one in flows if one.closed and one.confirmed}
+    from_here = {(one.to, one.port) for one in flows if one.direction == "outbound" and one.confirmed}
     found: dict[tuple[object, ...], FailingFlow] = {}
     for flow in ranked:
-        client = flow.source if flow.direction == "inbound" else ""
+        if flow.pid and flow.closed and flow.direction == "inbound" and (flow.to, flow.port) in from_here:
+            continue
+        client = flow.source if flow.direction == "inbound" and (flow.netns, flow.to, flow.port) not in outages else ""
         found.setdefault((flow.netns, client, flow.to, flow.port, flow.protocol), flow)
     return list(found.values())
 
 
-def _describe_listener(place: _Place, group: SocketGroup, rows: NamespaceRows) -> StalledListener:
+def _describe_listener(place: Place, group: SocketGroup, rows: NamespaceRows) -> StalledListener:
     pids = sorted(rows.acceptors.get(group.port, ()))
     samples = [rows.processes.get(pid, []) for pid in pids]
     watched = bool(pids) and all(len(states) > 1 for states in samples)
@@ -256,7 +243,7 @@ def _describe_listener(place: _Place, group: SocketGroup, rows: NamespaceRows) -
     )
 
 
-def _list_closing_servers(place: _Place, rows: NamespaceRows) -> Iterator[ClosingServer]:
+def _list_closing_servers(place: Place, rows: NamespaceRows) -> Iterator[ClosingServer]:
     for port, (client, closed, attempts) in rows.closing.items():
         pid = max(rows.acceptors.get(port) or {0}, key=rows.messages.__contains__)
         yield ClosingServer(
@@ -272,7 +259,7 @@ def _list_closing_servers(place: _Place, rows: NamespaceRows) -> Iterator[Closin
         )
 
 
-def _list_queued(place: _Place, rows: NamespaceRows) -> Iterator[QueuedTransfer]:
+def _list_queued(place: Place, rows: NamespaceRows) -> Iterator[QueuedTransfer]:
     """The transfer that had a standing queue in all listings. A burst drains in between."""
     if len(rows.queued) >= LISTINGS and len({one.peer for one in rows.queued}) == 1:
         before, after = rows.queued[0], rows.queued[-1]
@@ -289,7 +276,7 @@ def _list_queued(place: _Place, rows: NamespaceRows) -> Iterator[QueuedTransfer]
         )
 
 
-def _list_full_servers(place: _Place, rows: NamespaceRows) -> Iterator[FullServer]:
+def _list_full_servers(place: Place, rows: NamespaceRows) -> Iterator[FullServer]:
     """The servers that get most of the namespace's new connections, and keep none of them."""
     arrivals = [one for one in rows.heard if one.kind == "attempted"]
     for port, samples in rows.held.items():
@@ -308,7 +295,7 @@ def _list_full_servers(place: _Place, rows: NamespaceRows) -> Iterator[FullServe
             )
 
 
-def _list_transfers(place: _Place, rows: NamespaceRows) -> Iterator[LimitedTransfer]:
+def _list_transfers(place: Place, rows: NamespaceRows) -> Iterator[LimitedTransfer]:
     """The transfers that moved about one window per round trip, with the same window in all listings.
 
     A slow reader's window is zero or varies, and it moves several of its small windows at once after each read.
@@ -348,5 +335,5 @@ PROBE = Probe(
     after=("netns", "silent_peers", "kernel_tables"),
     labels=("silent_peers", "kernel_tables"),
     gather=GATHER,
-    beside=("packet_filter",),
+    beside=("packet_filter", "keepalived"),
 )

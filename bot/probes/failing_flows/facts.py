@@ -42,6 +42,12 @@ class FailingFlow(Facts):
     """Address that sent the ICMP error; empty for other kinds."""
     confirmed: bool = False
     """Whether the evidence rules out the usual harmless look-alikes, such as scans and vanished clients."""
+    total: bool = False
+    """Whether every attempt that was watched failed, and no health check of a spare server explains that."""
+    closed: bool = False
+    """Whether the server's address belongs to this namespace, and nothing is listening on its port."""
+    virtual: bool = False
+    """Whether that address is a virtual address that keepalived holds."""
 
 
 class StalledListener(Facts):

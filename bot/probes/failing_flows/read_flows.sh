@@ -87,7 +87,7 @@ listen_for_errors() {
       else
         select_namespace "$1" "$2"; started=$(( started + 1 ))
         # a namespace whose process has exited has no traffic left to check
-        { $enter python3 -I -S -c "$LISTEN_FOR_ERRORS" "$1" "$3" || [ ! -e "/proc/$2/net/dev" ] ||
+        { $enter python3 -I -S -c "$LISTEN_FOR_ERRORS" "$1" "$3" "$LISTENING_SECONDS" || [ ! -e "/proc/$2/net/dev" ] ||
           echo "skipped $1 listener"; } &
       fi ;;
     esac

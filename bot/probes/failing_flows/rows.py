@@ -101,6 +101,8 @@ class NamespaceRows:
     diverted: set[str] = field(default_factory=set)
     """Clients whose replies leave by another interface than the one that has the contacted address."""
     heard: list[Heard] = field(default_factory=list)
+    checkers: set[str] = field(default_factory=set)
+    """Running programs that keep trying servers which are down on purpose."""
     queries: set[tuple[str, str]] = field(default_factory=set)
     waiting_queries: list[tuple[str, str]] = field(default_factory=list)
     uptime: float = 0.0
@@ -161,6 +163,8 @@ def parse_rows(lines: Iterable[str]) -> tuple[dict[str, NamespaceRows], list[Unr
                 here = namespaces[netns]
             case ["skipped", netns, reason] if reason in SKIPPED:
                 namespaces[netns].skipped.add(reason)
+            case ["runs", netns, program]:
+                namespaces[netns].checkers.add(sanitize_text(program, 16))
             case ["closing", netns, port, peer, closed, total]:
                 namespaces[netns].closing[parse_number(port)] = (
                     parse_ip(peer),
@@ -194,7 +198,10 @@ SKIPPED = {
     "listener": "the refused or dropped connections of {} were not checked: the packet listener (python3) failed",
     "sampled": "only a sample of the flows that {} forwards was checked; install conntrack",
 }
-_HEARD = frozenset({"refused", "rejected", "reset", "attempted", "unroutable", "closed", "ignored", "unanswered"})
+_HEARD = frozenset({
+    "refused", "rejected", "reset", "attempted", "unroutable", "closed", "ignored", "unanswered", "silent", "unserved",
+    "working",
+})  # fmt: skip
 
 
 def _strip_port(end: str) -> str:

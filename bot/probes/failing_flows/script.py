@@ -56,6 +56,7 @@ SCRIPT = (
         __name__,
         "read_flows.sh",
         MAX_LISTENING=8,
+        LISTENING_SECONDS=2,
         GROUP_SOCKETS=GROUP_SOCKETS,
         GROUP_UNREPLIED=GROUP_UNREPLIED,
         FIND_LOCAL=HEX_ADDRESS + read_script(__name__, "find_local.awk"),

@@ -51,6 +51,14 @@ FORGET = (
     "echo 3 >nf_conntrack_tcp_timeout_established; echo 0 >nf_conntrack_tcp_loose"
 )
 BRIDGE = "server: ip link add br0 up type bridge; ip link add v up master br0 type veth; ip link set veth0 up"
+PUBLIC = (
+    "client: ip addr add 198.18.0.9/32 dev eth0; ip route replace default via 10.66.1.1 src 198.18.0.9",
+    "router: ip route add 198.18.0.9 via 10.66.1.2",
+)
+PUBLISHED = (
+    SERVE, DNAT + "10.66.3.2", "node: iptables-legacy -P FORWARD DROP",
+    "node: iptables-legacy -A FORWARD -s 10.66.3.0/24 -j ACCEPT", *PUBLIC, "client> get 10.66.2.2 80",
+)  # fmt: skip
 SLOW = ("router> delay - 0", "server> pour 0.0.0.0 80")
 
 FAULTS = {
@@ -87,6 +95,17 @@ FAULTS = {
     ),
     "a NAT rule for a container that is gone": Scene(
         "node", [DNAT + "10.66.3.77", "client> get 10.66.2.2 80"], "unanswered", "path-server-silent", options=POD
+    ),
+    "a closed port": Scene("server", [GET], "refused", "path-not-listening"),
+    "the same with a local client": Scene("server", ["server> get 127.0.0.1 80 1.3"], "refused", "path-not-listening"),
+    "the same with public clients": Scene("server", [*PUBLIC, GET], "refused", "path-not-listening"),
+    "a published port that FORWARD drops": Scene("node", PUBLISHED, "forwarded-port-filtered", options=POD),
+    "a redirect to a port that INPUT drops": Scene(
+        "server",
+        ["server> echo 0.0.0.0 8080",
+         "server: iptables-legacy -t nat -A PREROUTING -p tcp --dport 80 -j REDIRECT --to 8080",
+         "server: iptables-legacy -A INPUT -p tcp --dport 80 -j ACCEPT; iptables-legacy -P INPUT DROP", GET],
+        "forwarded-port-filtered",
     ),
     "a container that is not masqueraded": Scene(
         "node",
@@ -129,6 +148,13 @@ LOOK_ALIKES = {
         "router", [f"router: {TRACK}", "node: ip route add blackhole 10.66.3.9", "client> datagram 10.66.3.9 514 20"]
     ),
     "a scan of closed ports": Scene("server", ["client> scan 10.66.3.2 1000 20"]),
+    "the same from the internet": Scene("server", [*PUBLIC, "client> scan 10.66.3.2 1000 20"]),
+    "a published port for the office only": Scene(
+        "node", [*PUBLISHED, "node: iptables-legacy -A FORWARD -s 10.99.0.0/16 -j ACCEPT"], options=POD
+    ),
+    "an update check that the egress policy blocks": Scene(
+        "client", ["client: iptables-legacy -P OUTPUT DROP", "client> get 203.0.113.80 80 0.05 20"]
+    ),
     "a scan of filtered ports": Scene(
         "router", [f"router: {TRACK}", "server: iptables-legacy -A INPUT -j DROP", "client> scan 10.66.3.2 1000 20"]
     ),

@@ -1,0 +1,27 @@
+# Prints the IPv4 and IPv6 addresses and the TCP listeners of the namespaces in `guests`, a list of ids and pids.
+
+function print_listeners(pid, file,   line, word, rows) {
+  while ((getline line <file) > 0 && rows++ < 50) {
+    split(line, word)
+    if (word[4] == "0A") print "serves", pid, word[2]
+    else if (rows > 1) break # listeners come first
+  }
+  close(file)
+}
+function print_addresses(pid, net,   line, word, last, rows, told) {
+  while ((getline line <(net "fib_trie")) > 0 && rows++ < 200) {
+    if (split(line, word) == 2 && word[1] == "|--") last = word[2]
+    else if (line ~ /\/32 host LOCAL/ && last !~ /^127[.]/ && !told[last]++) print "holds", pid, last
+  }
+  close(net "fib_trie")
+  for (rows = 0; rows < 10 && (getline line <(net "if_inet6")) > 0; rows++)
+    if (split(line, word) && word[4] == "00") print "holds", pid, word[1]
+  close(net "if_inet6")
+}
+BEGIN {
+  n = split(guests, guest, " ")
+  for (k = 2; k <= n && k <= 2 * MAX_GUESTS; k += 2) {
+    net = "/proc/" guest[k] "/net/"
+    print_addresses(guest[k], net); print_listeners(guest[k], net "tcp"); print_listeners(guest[k], net "tcp6")
+  }
+}
