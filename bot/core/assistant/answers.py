@@ -45,6 +45,7 @@ def answer_diagnosis(report: Report) -> values.DiagnosisAnswer:
     shown, left_out = _cut_list(_put_each_first(found, ids), MAX_FAULTS, "faults", "select one host or one playbook")
     unknown, omitted = _cut_list(report.summary.unknown, MAX_ROWS, "reasons for unknown results", "select one host")
     left = report.still_open[:MAX_ROWS]
+    accepting = [host for host in report.hosts if host.expected][:MAX_ROWS]
     return values.DiagnosisAnswer(
         run=report.run,
         status=report.summary.status,
@@ -63,6 +64,7 @@ def answer_diagnosis(report: Report) -> values.DiagnosisAnswer:
         healthy=report.summary.checks,
         partial=report.partial,
         still_open={one.host: tuple(it.id for it in left if it.host == one.host) for one in left},
+        expected={host.host: tuple(dict.fromkeys(one.id for one in host.expected)) for host in accepting},
         left_out="; ".join(filter(None, (left_out, omitted))),
     )
 

@@ -127,6 +127,8 @@ class DiagnosisAnswer(Answer):
     """True if only the selected playbooks ran. `status` then does not cover other checks."""
     still_open: Mapping[str, tuple[str, ...]] = Field(default_factory=dict)
     """IDs of earlier findings that are still open and were not rechecked, by host."""
+    expected: Mapping[str, tuple[str, ...]] = Field(default_factory=dict)
+    """IDs of findings that are present but marked as expected, by host. They do not affect `status`."""
 
 
 class HopText(FrozenModel):

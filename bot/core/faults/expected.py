@@ -1,7 +1,7 @@
 """Applies the silences without an end, which accept one specific finding as expected.
 
 An ordinary silence only delays notifications. An expected finding is also taken out of the report, so it changes no
-status, gets no fix and opens no fault. Its symptoms are not accepted with it, unless the silence names them.
+status, gets no fix and opens no fault. A symptom that matters is accepted only if the silence names it too.
 """
 
 from collections.abc import Iterable, Sequence
@@ -35,6 +35,9 @@ def set_aside_expected(
     }
     if not accepted:
         return report
+    for finding in report.findings:
+        if finding.explained_by in accepted and _is_side_note(finding):
+            accepted.setdefault(finding.fingerprint, (finding, accepted[finding.explained_by][1]))
     findings = [
         _detach_symptom(finding, accepted[finding.explained_by][0]) if finding.explained_by in accepted else finding
         for finding in report.findings
@@ -57,6 +60,11 @@ def set_aside_expected(
             "expected": (*report.expected, *expected),
         }
     )
+
+
+def _is_side_note(symptom: Finding) -> bool:
+    """Whether a symptom only adds information, such as a count of the packets that its cause drops."""
+    return symptom.severity is Severity.INFO and TO not in describe_subject(symptom)
 
 
 def _detach_symptom(symptom: Finding, cause: Finding) -> Finding:
@@ -112,20 +120,17 @@ def list_candidates(hosts: Iterable[HostReport], faults: Iterable[Fault] = ()) -
             symptoms = symptoms_of(host, cause)
             if all(finding.severity is Severity.INFO for finding in (cause, *symptoms)):
                 continue
-            subjects = [(symptom, describe_subject(symptom, host.findings)) for symptom in symptoms]
-            selectors = (
-                _select_exactly(cause.id, describe_subject(cause)),
-                *(
-                    _select_exactly(symptom.id, subject)
-                    for symptom, subject in subjects
-                    if symptom.severity is not Severity.INFO or TO in subject
-                ),
-            )
-            found[cause.fingerprint] = Candidate(host.host, cause.fingerprint, cause.harm or cause.summary, selectors)
+            selectors: list[FindingSelector] = []
+            for finding in (cause, *(symptom for symptom in symptoms if not _is_side_note(symptom))):
+                subject = describe_subject(finding, host.findings)
+                if not any(selector.matches(finding.id, subject) for selector in selectors):
+                    selectors.append(_select_exactly(finding.id, subject))
+            harm = cause.harm or cause.summary
+            found[cause.fingerprint] = Candidate(host.host, cause.fingerprint, harm, tuple(selectors))
     for fault in faults:
         if fault.subject and not fault.expected and fault.playbook != NETDIAG_PLAYBOOK:
-            selectors = (_select_exactly(fault.id, fault.subject),)
-            candidate = Candidate(fault.host, fault.fingerprint, fault.harm or fault.summary, selectors)
+            selector = _select_exactly(fault.id, fault.subject)
+            candidate = Candidate(fault.host, fault.fingerprint, fault.harm or fault.summary, (selector,))
             found.setdefault(fault.fingerprint, candidate)
     return list(found.values())
 

@@ -129,8 +129,8 @@ def add_silence(  # noqa: PLR0917
             _require_specific(selector, keys)
     until = FOREVER if wanted.seconds is None else now + timedelta(seconds=wanted.seconds)
     made = Silence(ident, wanted.hosts, format_selectors(selectors), standing.actor.key, why, now, until)
-    kind = "ExpectedAdded" if made.is_expected else "SilenceAdded"
-    return made, AuditEvent(kind, standing.actor.key, format_timestamp(now), data=_event_data(made))
+    entry = standing.actor.key, format_timestamp(now), None, _event_data(made)
+    return made, AuditEvent("ExpectedAdded", *entry) if made.is_expected else AuditEvent("SilenceAdded", *entry)
 
 
 def _require_specific(selector: FindingSelector, known: KnownFindings) -> None:
@@ -149,8 +149,8 @@ def end_silence(silence: Silence, standing: Standing, policy: Policy, now: datet
     """Return the ended silence and its log entry. Anyone who may add silences may end any; others get RequestError."""
     _require_permission(standing, policy)
     ended = replace(silence, ended=now)
-    kind = "ExpectedRemoved" if silence.is_expected else "SilenceEnded"
-    return ended, AuditEvent(kind, standing.actor.key, format_timestamp(now), data=_event_data(ended))
+    entry = standing.actor.key, format_timestamp(now), None, _event_data(ended)
+    return ended, AuditEvent("ExpectedRemoved", *entry) if ended.is_expected else AuditEvent("SilenceEnded", *entry)
 
 
 def silence_refused_event(standing: Standing, why: str, now: datetime) -> AuditEvent:

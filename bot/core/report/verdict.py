@@ -19,6 +19,7 @@ from bot.core.report.report import (
     Severity,
     Status,
 )
+from bot.core.timestamps import format_timestamp
 
 Place = tuple[str, str]
 """A host, and the fingerprint of the finding there."""
@@ -133,7 +134,8 @@ def build_verdict(report: Report) -> Verdict:
         unknown=unknown,
         scope=report.playbooks if report.partial else (),
         still_open=report.still_open,
-        started=report.started,
+        # A visit of the same watch that missed an intermittent fault does not resolve it.
+        started=format_timestamp(report.watch.period.end) if report.watch else report.started,
         expected=tuple((host.host, one) for host in report.hosts for one in host.expected),
     )
 

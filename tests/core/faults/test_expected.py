@@ -69,3 +69,10 @@ def test_a_counter_is_accepted_only_while_the_accepted_cause_explains_it() -> No
 def test_a_host_with_missing_evidence_becomes_unknown_rather_than_ok() -> None:
     shown = report(RULE, undecided=(UndecidedFinding(id="x", playbook="x", reason="needs root"),))
     assert accept(shown, shown).status is Status.UNKNOWN
+
+
+def test_a_symptom_that_only_informs_goes_with_its_cause_until_it_becomes_a_warning() -> None:
+    note = finding("packets-filtered", fingerprint="note", scope={}, severity=Severity.INFO, explained_by="rule")
+    worse = note.model_copy(update={"severity": Severity.WARNING})
+    assert accept(report(RULE, note), report(RULE, note)).findings == ()
+    assert accept(report(RULE, note), report(RULE, worse)).status is Status.WARNING

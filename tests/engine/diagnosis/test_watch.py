@@ -10,6 +10,8 @@ from bot.core.people import Actor
 from bot.core.report.report import Report, Status
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.report.verdict import build_verdict
+from bot.core.status.finding import FindingState, finding_status
+from bot.core.timestamps import parse_timestamp
 from bot.core.visit.snapshot import VisitResult
 from bot.engine.diagnosis.watch import watch_hosts
 from tests.fakes.fleet import UNREADABLE, Fleet, full
@@ -43,6 +45,9 @@ async def test_a_fault_that_is_over_by_the_last_visit_is_reported_with_its_count
     assert (seen.visits, (seen.period.start - begun).seconds, (seen.period.end - begun).seconds) == (2, 10, 23)
     (host,) = report.hosts
     assert (host.status, [finding.period for finding in host.findings]) == (Status.WARNING, [seen.period])
+    (fault,) = await fleet.history.faults(since=begun)
+    status = finding_status(fault, (), found=parse_timestamp(build_verdict(report).started))
+    assert status.state is FindingState.OPEN, "the last visit alone does not show that it is resolved"
     assert "queue-full" not in host.healthy
     assert (told[-1].done, told[-1].total, told[-1].say) == (30, 30, "3 visits, 1 problem so far")
 
