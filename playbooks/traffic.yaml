@@ -235,30 +235,38 @@ findings:
   - id: errors-logged
     title: A service keeps logging a network error
     each: >-
-      failing_flows.logs_not_read == "" ? failing_flows.logged_errors : failing_flows.logs_denied
-      ? not_applicable(failing_flows.logs_not_read) : unknown(failing_flows.logs_not_read)
+      failing_flows.logs_not_read == "" ? failing_flows.logged_errors + failing_flows.earlier_errors
+      : failing_flows.logs_denied || failing_flows.idle ? not_applicable(failing_flows.logs_not_read)
+      : unknown(failing_flows.logs_not_read)
     as: l
     let:
       named: destinations_in(l.message)
       addresses: named.filter(d, !d.startsWith(":"))
+      # A restart causes a few errors, so it takes a longer burst to be worth a warning once it is over.
+      serious: >-
+        failing_flows.earlier_errors.filter(o, o.log == l.log && o.seconds_ago < host.log_seconds && o.count >= 25)
+      shown: (serious + failing_flows.earlier_errors.filter(o, o.log == l.log && o.seconds_ago < 600.0)).take(1)
     # A failing flow says more than the error that it causes, unless the error is about another address.
     where: >-
       !named.exists(d, expect.failing.covers(d)) && !failing_flows.flows.exists(f, f.direction == "outbound"
       && (f.confirmed || expect.failing.covers(f.to, f.port))
       && (size(addresses) == 0 || addresses.covers(f.to, f.port)))
-    when: l.count > 0
-    severity: warning
+    when: l.count > 0 && (l.seconds_ago == null || l in shown)
+    age: l.seconds_ago
+    severity: {warning: l.seconds_ago == null || l in serious, else: info}
     scope: {log: l.log}
     evidence: {messages: l.count, message: l.message}
-    say: "a service logged the same error {l.count} times in 6 s in {l.log}: {l.message}"
+    say: >-
+      a service logged the same error {l.count} times in {l.seconds_ago == null ? "6 s in " + l.log : l.log +
+      ", most recently " + string(int(l.seconds_ago)) + " s ago"}: {l.message}
     because: >-
       The service is failing to resolve, reach or use another server, or is rejecting requests. Its own clients can
       still connect, so they get an error response instead of a network error.
-    harm: "a service's requests are failing"
+    harm: 'a service''s requests {l.seconds_ago == null ? "are failing" : "failed"}'
     relief: "the service is no longer logging the error"
     short: "{l.log}: {l.message}"
     units:
-      messages: {label: Messages in 6 s, proves: true}
+      messages: {label: Messages, proves: true}
       message: {label: Last message}
     by_hand:
       - say: '{l.log == "journal" ? "" : "Read the log"}'
@@ -268,6 +276,7 @@ findings:
     looks_like:
       - "Errors that clients cause, such as failed logins and missing files, are not reported. Neither are failed health checks."
       - "An error is reported only if it was logged at least four times in six seconds, and again in the last two."
+      - "Errors that have stopped are a warning only if at least 25 came in one burst since the previous visit. A restart causes fewer."
     sources: [journalctl(1)]
 
   - id: transfer-fills-queue
@@ -311,22 +320,29 @@ findings:
   - id: limit-logged
     title: A service is logging that it has reached a limit
     each: >-
-      failing_flows.logs_not_read == "" ? failing_flows.logged_limits : failing_flows.logs_denied
-      ? not_applicable(failing_flows.logs_not_read) : unknown(failing_flows.logs_not_read)
+      failing_flows.logs_not_read == "" ? failing_flows.logged_limits + failing_flows.earlier_limits
+      : failing_flows.logs_denied || failing_flows.idle ? not_applicable(failing_flows.logs_not_read)
+      : unknown(failing_flows.logs_not_read)
     as: l
-    when: l.count > 0
-    severity: warning
+    let:
+      shown: >-
+        failing_flows.earlier_limits.filter(o, o.log == l.log && o.seconds_ago < max(600.0, host.log_seconds)).take(1)
+    when: l.count > 0 && (l.seconds_ago == null || l in shown)
+    age: l.seconds_ago
+    severity: {warning: l.seconds_ago == null || l.seconds_ago < host.log_seconds, else: info}
     scope: {log: l.log}
     evidence: {messages: l.count, message: l.message}
-    say: "a service is reporting a limit in {l.log}: {l.message}"
+    say: >-
+      a service {l.seconds_ago == null ? "is reporting a limit in " + l.log : "reported a limit in " + l.log +
+      ", most recently " + string(int(l.seconds_ago)) + " s ago"}: {l.message}
     because: >-
       When a service hits its connection, worker or open-file limit, it rejects or queues clients even though the
       network is healthy.
-    harm: "a service is at its connection or worker limit"
+    harm: 'a service {l.seconds_ago == null ? "is" : "was"} at its connection or worker limit'
     relief: "the service is no longer reporting a limit"
     short: "{l.log}: {l.message}"
     units:
-      messages: {label: Messages in 6 s, proves: true}
+      messages: {label: Messages, proves: true}
       message: {label: Last message}
     by_hand:
       - say: Raise the limit in the service's configuration, or find out why the service is reaching it
@@ -336,6 +352,29 @@ findings:
     looks_like:
       - "If the logged message is an error returned by a remote server, that server is the one at its limit."
     sources: [journalctl(1)]
+
+  - id: logs-not-searched
+    title: Some logs were not searched
+    let:
+      logs: failing_flows.unreadable_logs
+    when: size(logs) > 0
+    whole: false
+    severity: info
+    evidence: {logs: logs.take(10)}
+    say: '{logs.take(3).join(", ")}{size(logs) > 3 ? " and others" : ""} could not be read safely, so errors there are not reported'
+    because: >-
+      Another user can write to the directory, and could replace the log with a link to any file. netdiag therefore does
+      not read it as root, and no other user that it may act as has permission.
+    harm: no known impact; some logs were not searched
+    relief: all recent logs are being searched
+    short: Only root can read these logs, and another user can replace them.
+    units:
+      logs: {label: Logs}
+    by_hand:
+      - say: Move the log into a directory that only root can write to, or give it to the user that writes the other logs
+    looks_like:
+      - "This is common on Ubuntu, where the group `syslog` can write to `/var/log`."
+    sources: ["protected_symlinks in https://docs.kernel.org/admin-guide/sysctl/fs.html"]
 
   - id: clients-not-accepted
     title: Clients are waiting to be accepted

@@ -29,8 +29,8 @@ mark_lines() { # maximum number of lines; copies its input with "|" before each 
   echo
 }
 
-read_log_file() { # path, bytes, lines; prints the end of the file, read as its owner
-  [ ! -e "$1" ] || run_as_owner "$1" 'with_file "$1" tail -c "$2" | tail -n "$3"' "$2" "$3"
+read_log_file() { # path, bytes, lines; prints the end of the file, read as its owner, with the status of with_file
+  [ ! -e "$1" ] || run_as_owner "$1" 'check_host_file "$1" && with_file "$1" tail -c "$2" | tail -n "$3"' "$2" "$3"
 }
 
 list_written_files() { # pid, pattern of the paths, pattern of those to leave out; prints up to four descriptors

@@ -510,6 +510,22 @@ peer-silent:
     - {p: {client: false, address: 192.0.2.9, port: 5432, seconds: X}, 29.9: healthy, 30.0: warning}
 
 # traffic
+errors-logged:
+  given:
+    expect.failing: []
+    failing_flows.flows: []
+    l: &burst {log: a.log, message: refused, count: 25, seconds_ago: 100.0}
+    failing_flows.earlier_errors: [*burst]
+  pairs:
+    - {host.log_seconds: 900.0, l: &sized {<<: *burst, count: X}, failing_flows.earlier_errors: [*sized], 24: info, 25: warning}
+    - {l: &aged {<<: *burst, seconds_ago: X}, failing_flows.earlier_errors: [*aged], 599.0: info, 601.0: healthy}
+  exempt:
+    take(1): the bursts of one log are one finding anyway
+limit-logged:
+  exempt:
+    take(1): the bursts of one log are one finding anyway
+  pairs:
+    - {l: *aged, failing_flows.earlier_limits: [*aged], 599.0: info, 601.0: healthy}
 server-turns-clients-away:
   given: {s: {attempts: 3, accepted: 100}}
   pairs:

@@ -192,7 +192,7 @@
   input: "<N>: from 10.0.0.9 lookup <N>\n1: from all lookup 7\ndefault via a dev eth1 table <N>\ndefault via a dev eth2 table 7"
   output: other-table <N> eth1
 - program: function classify(
-  vars: {now: "00:03"}
+  vars: {now: "03:00:03 1767322803", LOOK_BACK_SECONDS: 1800}
   input: |
     log /var/log/a log
     |2026/12/26 02:50:00 [alert] 7#7: 512 worker_connections are not enough

@@ -80,9 +80,13 @@ def run_awk(awk: str, program: str, lines: Iterable[str], **variables: object) -
     return subprocess.run(words, input=text, capture_output=True, text=True, check=True).stdout
 
 
+NOW = "03:00:10 1767322810"
+"""2 January 2026, on a host whose local time is UTC."""
+
+
 def read_log(awk: str, message: str, seconds: range = range(6, 11), **variables: object) -> str:
     lines = ["log /var/log/app.log", *(f"|2026/01/02 03:00:{at:02} {message}" for at in seconds)]
-    return run_awk(awk, FIND_LIMITS, lines, now="00:10", **variables)
+    return run_awk(awk, FIND_LIMITS, lines, now=NOW, **variables)
 
 
 def read_kernel_log(awk: str, lines: Iterable[str], **variables: object) -> str:
@@ -116,9 +120,35 @@ def test_what_clients_and_health_checks_cause_is_not_reported(awk: str, message:
     assert read_log(awk, message) == ""
 
 
-@pytest.mark.parametrize("seconds", [range(8, 11), range(4, 8)], ids=["rare", "over"])
-def test_an_error_that_is_rare_or_over_is_not_reported(awk: str, seconds: range) -> None:
-    assert read_log(awk, ERRORS[0], seconds) == ""
+def test_a_rare_error_is_not_reported(awk: str) -> None:
+    assert read_log(awk, ERRORS[0], range(8, 11)) == ""
+
+
+@pytest.mark.parametrize(
+    ("now", "minute", "last_line", "age"),
+    [
+        (NOW, "2026/01/02 02:48", "", 721),
+        (NOW, "Jan  2 02:48", "Jan  2 03:00:09 started", 721),
+        ("08:30:10 1767322810", "2026-01-02T02:48", "", 721),
+        ("08:30:10 1767322810", "2026-01-02T08:18", "", 721),
+        ("00:00:10 1767312010", "2026/01/01 23:48", "2026/01/02 00:00:01 started", 721),
+        (NOW, "2026/01/01 02:48", "2026/01/02 03:00:09 started", None),
+        (NOW, "2026/01/02 02:20", "2026/01/02 03:00:09 started", None),
+        (NOW, "2026/01/02 11:48", "", None),
+    ],
+    ids=["alone", "syslog", "UTC", "local", "midnight", "yesterday", "too old", "unknown zone"],
+)
+def test_a_burst_that_is_over_has_the_age_of_its_last_line(
+    awk: str, now: str, minute: str, last_line: str, age: int | None
+) -> None:
+    lines = ["log app.log", *(f"|{minute}:{at:02} connect() failed: refused" for at in range(10)), f"|{last_line}"]
+    expected = f"earlier {age} erring app.log 10 connect() failed: refused\n" if age else ""
+    assert run_awk(awk, FIND_LIMITS, lines, now=now) == expected
+
+
+def test_a_line_from_half_an_hour_ago_is_not_taken_for_a_new_one(awk: str) -> None:
+    lines = ["log app.log", "|2026/01/02 02:30:08 too many connections", "|2026/01/02 03:00:09 started"]
+    assert run_awk(awk, FIND_LIMITS, lines, now=NOW) == ""
 
 
 def test_a_message_is_reported_as_known_phrases_and_an_address(awk: str) -> None:

@@ -25,7 +25,8 @@ def host(request: pytest.FixtureRequest) -> LogHost:
 
 def list_logs(output: str) -> list[str]:
     """Return the logs that report a limit. There must be no other output."""
-    rows = [re.fullmatch(r"logged (\S+) 1 too many connections", line) for line in output.splitlines()]
+    lines = [line for line in output.splitlines() if not line.startswith("unreadable ")]
+    rows = [re.fullmatch(r"logged (\S+) 1 too many connections", line) for line in lines]
     assert all(rows), output
     return sorted(row[1] for row in rows if row)
 
@@ -53,6 +54,34 @@ def test_a_log_directory_may_be_a_symlink_and_writable_by_syslog(host: LogHost) 
         chgrp 104 /var/log; chmod 775 /var/log; write_log 104 /var/log/syslog
         write_log 0 /srv/docker/containers/a/a-json.log; ln -s /srv/docker /var/lib/docker"""
     assert list_logs(host.run(setup, RECENT)) == ["/srv/docker/containers/a/a-json.log", "/var/log/syslog"]
+
+
+def test_a_log_that_cannot_be_read_safely_is_named(host: LogHost) -> None:
+    setup = """
+        chgrp 104 /var/log; chmod 775 /var/log; write_log 0 /var/log/private.log
+        install -d -o 4242 /var/log/app; write_log 0 /var/log/app/root.log"""
+    expected = ["unreadable /var/log/app/root.log", "unreadable /var/log/private.log"]
+    assert sorted(host.run(setup, RECENT).splitlines()) == expected
+
+
+@pytest.mark.parametrize("owner", [0, 4242], ids=["shared", "own"])
+def test_a_log_that_was_last_written_minutes_ago_is_searched(host: LogHost, owner: int) -> None:
+    setup = f"""
+        install -d -o {owner} /var/log/app; cd /var/log/app
+        for minutes in 12 45; do
+          date -d "-$minutes min" '+%F %T too many connections' >$minutes.log; touch -d "-$minutes min" $minutes.log
+        done"""
+    found = re.fullmatch(r"earlier (\d+) logged /var/log/app/12.log 1 too many connections\n", host.run(setup, RECENT))
+    assert found
+    assert int(found[1]) >= 12 * 60
+
+
+@pytest.mark.parametrize("owner", [0, 4242], ids=["shared", "own"])
+def test_older_logs_do_not_crowd_out_one_that_is_being_written(host: LogHost, owner: int) -> None:
+    setup = f"""
+        install -d -o {owner} /var/log/app; cd /var/log/app
+        touch -d '-5 min' {{1..99}}.log; write_log {owner} /var/log/app/new.log; touch -d '-5 min' {{100..199}}.log"""
+    assert list_logs(host.run(setup, RECENT)) == ["/var/log/app/new.log"]
 
 
 @pytest.mark.parametrize("owner", [0, 4242], ids=["shared", "own"])

@@ -5,27 +5,23 @@ briefly for resets, ICMP errors and unanswered SYNs, and reads the host's unrepl
 compared rather than sockets, because clients time out and retry.
 """
 
-import re
 from collections.abc import Iterator, Sequence
 
 from bot.core.path.internal import is_internal
-from bot.core.text import format_first_names, sanitize_text
+from bot.core.text import format_first_names
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
-from bot.core.visit.quotes import MAX_LOG_NAME
-from bot.probes._logs import are_logs_denied
 from bot.probes._sockets import SocketGroup
 from bot.probes._text import explain_barred, get_known_facts, require_evidence, split_barred
-from bot.probes._unprivileged import split_not_read
 from bot.probes.failing_flows.facts import (
     ClosingServer,
     FailingFlow,
     FailingFlowsFacts,
     FullServer,
     LimitedTransfer,
-    LoggedLimit,
     QueuedTransfer,
     StalledListener,
 )
+from bot.probes.failing_flows.logs import split_logs
 from bot.probes.failing_flows.outages import list_closed_ports, mark_total_failure
 from bot.probes.failing_flows.place import Place
 from bot.probes.failing_flows.rows import SKIPPED, Heard, NamespaceRows, Unreplied, parse_rows
@@ -47,7 +43,6 @@ MIN_WINDOWS, MAX_WINDOWS = {"own": 0.6, "peer": 0.2, "buffer": 0.2}, 3
 """Windows that a limited transfer moves per round trip. For a sender, the kernel has already named the limit."""
 LISTINGS = 3
 _NO_REPLY = {"ignored": "inbound", "unanswered": "forwarded"}
-_LOGGED = re.compile(r"(logged|erring|gateway) (\S+) ([0-9]{1,6}) (.*)")
 IDLE_TICKS = 3
 """Clock ticks of CPU time in 0.3 s up to which a server is idle."""
 
@@ -56,15 +51,10 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
     """Parse the last reading. Raises ParseError."""
     require_evidence(seen, "netns")
     text, barred = split_barred(readings[-1].text)
-    text, not_read = split_not_read(text)
     if not text.startswith("read "):
         raise ParseError(f"expected the number of namespaces, got {text[:60]!r}")
-    lines = text.splitlines()[1:]
-    logged: dict[str, list[LoggedLimit]] = {"logged": [], "erring": [], "gateway": []}
-    for kind, log, count, message in (found.groups() for found in map(_LOGGED.fullmatch, lines) if found):
-        entry = LoggedLimit(log=sanitize_text(log, MAX_LOG_NAME), count=int(count), message=sanitize_text(message, 200))
-        logged[kind].append(entry)
-    namespaces, unreplied = parse_rows(line for line in lines if not _LOGGED.fullmatch(line))
+    lines, logs = split_logs(text)
+    namespaces, unreplied = parse_rows(lines[1:])
     labels, known = label_namespaces(seen), get_namespaces(seen)
     places = {key: Place(key, space.label, 0 if space.host else space.pid) for key, space in known.items()}
     flows: list[FailingFlow] = []
@@ -101,13 +91,10 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
         listeners=listeners,
         transfers=transfers,
         full_servers=full,
-        logged_limits=logged["logged"],
-        logged_errors=logged["erring"] or logged["gateway"],
-        logs_not_read="; ".join(not_read),
-        logs_denied=are_logs_denied(readings[-1].text),
         closing_servers=closing,
         queued=queued,
         unseen=unseen,
+        **logs,
     )
 
 

@@ -1,8 +1,10 @@
 """Defines the facts of the `failing_flows` probe."""
 
+from typing import Annotated
+
 from pydantic import Field
 
-from bot.core.visit.probe import Facts, PartialFacts
+from bot.core.visit.probe import NONE, Facts, PartialFacts
 from bot.core.visit.units import Bytes, Milliseconds, PerSecond, Seconds
 
 
@@ -156,7 +158,9 @@ class LoggedLimit(Facts):
     message: str
     """The known phrases in the last such message, and the address and port in it. "..." stands for other text."""
     count: int
-    """Number of such messages in the last six seconds."""
+    """Number of such messages in the last six seconds, or in an earlier burst."""
+    seconds_ago: Seconds[Annotated[float | None, NONE]] = None
+    """Age of the last message of an earlier burst; null if the messages are still coming."""
 
 
 class LimitedTransfer(Facts):
@@ -204,7 +208,15 @@ class FailingFlowsFacts(PartialFacts):
     transfers: list[LimitedTransfer]
     """Transfers that a window limits, one for each peer and port."""
     logs_not_read: str = ""
-    """Why the logs were not read although there was traffic; otherwise empty. It is not in `unseen`, because only the
-    checks of logs depend on it."""
+    """Why the logs were not read; otherwise empty. It is not in `unseen`, because only the checks of logs depend on
+    it."""
     logs_denied: bool = False
     """Whether the reason is that the host's owner has turned off log reading."""
+    idle: bool = False
+    """Whether the reason is that the host and its containers had no traffic."""
+    earlier_limits: list[LoggedLimit] = Field(default_factory=list)
+    """Bursts of messages about a limit in the last 30 minutes that are over; the latest five of each log."""
+    earlier_errors: list[LoggedLimit] = Field(default_factory=list)
+    """The same for network errors that were repeated at least four times, with pauses of at most three seconds."""
+    unreadable_logs: list[str] = Field(default_factory=list)
+    """Recently written logs that only root could read, and that another user could replace; five per owner."""

@@ -1,18 +1,23 @@
-# Prints what each log has said in the past few seconds about a limit, a repeated network error or a failing gateway.
+# Prints what each log has said in the past few seconds about a limit, a repeated network error or a failing gateway,
+# and the earlier bursts of such messages. `now` is the local time and the Unix time, as in "13:00:10 1767358810".
 #
 # With `pid` set, it prints the last two such messages of any age instead: a service logs a change of state only once.
 #
 # The input has the headings `log PATH`, `shared PATH` (syslog) and `directory PATH`, and "|" before every other line.
 # The lines of a directory have that form again, with relative paths.
 
-# Only minutes and seconds are compared, so the log's date format and time zone do not matter.
-function second(clock) { return substr(clock, 1, 2) * 60 + substr(clock, 4, 2) }
+function second(clock) { return substr(clock, 1, 2) * 3600 + substr(clock, 4, 2) * 60 + substr(clock, 7, 2) }
+function age_by_clock(current, clock) { return (current - clock + 86402) % 86400 - 2 }
+# For a log in a third time zone. Only an age of a few seconds can be trusted.
+function age_by_minutes(clock) { return (second(now) - clock + 86402) % 1800 - 2 }
+function digits(text) { gsub(/[^0-9]/, "", text); return text }
 function classify(text) {
   if (text ~ /connections|connection slots|clients|queries|children|workers|open files|maxconn|maxstartups/ &&
     text ~ /too many|reached|exceeded|not enough|exhausted|no more|are reserved|past maxstartups/ &&
     text !~ /deadline|timeout|timed out|retries/) return "logged"
   # clients and scanners cause these, and a health checker's backend may be down on purpose
   if (text ~ /preauth|authenticat|client (closed|prematurely|timed out)|handshake error from|open[(][)]|kernel:/) return ""
+  if (text ~ /status=deferred|postfix\/smtp\[/) return "" # a mail server always has some dead destinations to retry
   if (text ~ /no (live|healthy|available) (upstream|backend|server)|no server (is )?available/) return "erring"
   if (text ~ /<nosrv>.* (503|sc)/) return pid ? "" : "erring" # one line for each request, without the reason
   if (text ~ /health|probe|check[^a-z]/) return pid && text ~ / down|fail/ ? "erring" : ""
@@ -34,6 +39,7 @@ function name_log(path) {
 }
 BEGIN { if (pid) getline program <("/proc/" pid "/comm") }
 /^(log|shared|directory) / { heading = $1; source = directory = name_log(substr($0, length($1) + 2)); next }
+$0 == "unreadable" || heading == "directory" && $0 == "|unreadable" { if (unreadable++ < 5) print "unreadable", source; next }
 !sub(/^[|]/, "") { next }
 heading == "directory" && /^log / { source = name_log(directory "/" substr($0, 5)); next }
 heading == "directory" && !sub(/^[|]/, "") { next }
@@ -45,14 +51,47 @@ pid {
   if (key != newest_key) { older = newest; older_source = newest_source }
   newest = $0; newest_source = source; newest_key = key; next
 }
-match($0 " ", /[0-9][0-9]:[0-9][0-9]:[0-9][0-9][^:]/) {
-  if ((age = (second(now) - second(substr($0, RSTART + 3, 5)) + 3602) % 1800 - 2) > 6) next
-  text = /^[{]"log":/ ? substr($0, 9) : substr($0, RSTART + 8); line = clean(text); requests[source]++
+!match($0 " ", /[0-9][0-9]:[0-9][0-9]:[0-9][0-9][^:]/) { next }
+{
+  clock = last_clock[source] = second(substr($0, RSTART, 8))
+  date = last_date[source] = RSTART > 11 ? substr($0, RSTART - 11, 11) : substr($0, 1, RSTART - 1)
+  text = /^[{]"log":/ ? substr($0, 9) : substr($0, RSTART + 8)
+  requests[source] += is_new = age_by_minutes(clock) <= 6
   # 503 is left out, because a standby answers health checks with it
-  if (match($0, /(HTTP\/[0-9.]+"|[0-9]\/-?[0-9]+) 50[24] /)) { kind = "gateway"; text = "HTTP " substr($0, RSTART + RLENGTH - 4, 3) }
-  else if (source ~ /access/ || !(kind = classify(tolower(line)))) next
-  key = kind == "erring" ? line : ""; gsub(/[0-9]+/, "", key); key = kind " " source SUBSEP key
-  last[key] = text; count[key]++; youngest[key] = age
+  if (is_new && match($0, /(HTTP\/[0-9.]+"|[0-9]\/-?[0-9]+) 50[24] /)) { kind = "gateway"; text = "HTTP " substr($0, RSTART + RLENGTH - 4, 3) }
+  else if (source ~ /access/ || !(kind = classify(tolower(line = clean(text))))) next
+  key = kind == "erring" ? line : ""; gsub(/[0-9]+/, "", key)
+  MATCH_KEY[++MATCHES] = kind " " source SUBSEP key; MATCH_LOG[MATCHES] = source; MATCH_TEXT[MATCHES] = text
+  MATCH_CLOCK[MATCHES] = clock; MATCH_DATE[MATCHES] = date
+}
+# Lines are dated from the last line of their log, which was written within the look-back. Returns -1 if unknown.
+function date_match(k,   source, before, local, utc, age) {
+  source = MATCH_LOG[k]; before = last_clock[source] - MATCH_CLOCK[k]
+  # Another date is an earlier day, unless two programs write to the log in different formats within a few seconds.
+  if (digits(MATCH_DATE[k]) != digits(last_date[source])) { if (before > 6) return -1; if (before < -2) before += 86400 }
+  if (before < -2) return -1
+  local = age_by_clock(second(now), last_clock[source]); utc = age_by_clock(substr(now, 10) % 86400, last_clock[source])
+  if ((age = local < utc ? local : utc) <= LOOK_BACK_SECONDS) age += before
+  else if ((age = age_by_minutes(last_clock[source]) + before) > 6) return -1
+  return age < 0 ? 0 : age
+}
+# A burst is one message that repeats without a pause. Those that reach into the last six seconds are also counted apart.
+function count_matches(   k, key, age, burst, latest) {
+  for (k = 1; k <= MATCHES; k++) {
+    if ((age = date_match(k)) < 0 || age > LOOK_BACK_SECONDS) continue
+    key = MATCH_KEY[k]
+    if (age <= 6) { last[key] = MATCH_TEXT[k]; count[key]++; youngest[key] = age }
+    if (key ~ /^gateway/) continue
+    if (!(key in latest) || BURST_AGE[latest[key]] - age > 3) latest[key] = ++BURSTS
+    burst = latest[key]; BURST_COUNT[burst]++; BURST_AGE[burst] = age; BURST_MATCH[burst] = k
+  }
+}
+function print_bursts(   burst, k, part, is_limit, told, total) { # the latest of each log, unless it is still reporting
+  for (burst = BURSTS; burst && total < 20; burst--) {
+    k = BURST_MATCH[burst]; split(MATCH_KEY[k], part, SUBSEP); is_limit = part[1] ~ /^logged/
+    if (part[1] in best || !is_limit && BURST_COUNT[burst] < 4 || told[part[1]]++ >= 5) continue
+    print "earlier", BURST_AGE[burst], part[1], BURST_COUNT[burst], report(MATCH_LOG[k], MATCH_TEXT[k]); total++
+  }
 }
 function report(source, text,   message) {
   message = describe(clean(text), text)
@@ -65,6 +104,7 @@ END {
     message = report(newest_source, newest)
     print "says", pid, (before == "" || before == message ? "" : before " | ") message
   }
+  count_matches()
   for (key in last) {
     split(key, part, SUBSEP); split(part[1], word, " ")
     # an error counts while it keeps coming, so that the end of a fault is not reported
@@ -77,4 +117,5 @@ END {
     message = word[1] == "gateway" ? last[key] : report(word[2], last[key])
     print name, count[key], message
   }
+  print_bursts()
 }

@@ -43,6 +43,7 @@ function failing_flows(   i, k, now, before, word, was, grew, silent, queued, wh
   if (SAMPLE == 1) return
   say("read " SPACES)
   if (serving) ask("0 0 logs")
+  else say("idle")
   # namespaces with errors come before those that are only busy
   for (pass = 1; pass <= 2; pass++) for (i = 1; i <= SPACES; i++) if (substr(what[i], 1, 1) == substr("+-", pass, 1)) {
     if (failing_flows_asked++ < FAILING_FLOWS_MAX_ENTERED) ask(ID[i] " " PID[i] " " what[i])

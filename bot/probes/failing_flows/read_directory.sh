@@ -1,12 +1,14 @@
 # Prints the last lines of the recently written logs in a directory. It runs as the owner, with the directory and the
-# value for -mmin.
+# value of -mmin for a log that is being written.
 # shellcheck disable=SC2154 # make_printable sets $printable
 
 cd "$1" || exit
 left=$MAX_LOGS file=
 # A path can contain line breaks, but not two slashes in a row.
+# There are two batches, so that older logs come last.
 find . -maxdepth 3 -type d -name audit -prune -o \
-  -type f \( -name '*log' -o -name messages \) -mmin "$2" -exec printf '%s//\n' {} + |
+  -type f \( -name '*log' -o -name messages \) -mmin "$2" -exec printf '%s//\n' {} + -o \
+  -type f \( -name '*log' -o -name messages \) -mmin "-$LOOK_BACK_MINUTES" -exec printf '%s//\n' {} + |
   while [ "$left" -gt 0 ] && IFS= read -r part; do
     case $part in
       *//) file=$file${part%//} ;;
@@ -15,6 +17,7 @@ find . -maxdepth 3 -type d -name audit -prune -o \
     esac
     make_printable "${file#./}"
     printf '\nlog %s\n' "$printable"
+    [ -r "$file" ] || [ ! -e "$file" ] || echo unreadable
     with_file "$file" tail -c "$MAX_LOG_BYTES" | tail -n "$MAX_LINES" | sed 's/^/|/'
     left=$(( left - 1 )) file=
   done

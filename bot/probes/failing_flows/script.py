@@ -7,6 +7,7 @@ from bot.probes._flow import HEX_ADDRESS
 from bot.probes._logs import LOG_FUNCTIONS, LOG_VALUES
 from bot.probes._sockets import GROUP_SOCKETS
 from bot.probes._text import BARRED, require_tools
+from bot.probes._unprivileged import DENIED_STATUS
 from bot.probes.failing_flows.phrases import PHRASES, SERVICES
 
 GATHER = Gather(
@@ -21,16 +22,18 @@ GATHER = Gather(
     ),
 )
 
+LOOK_BACK_MINUTES = 30
 GROUP_UNREPLIED = read_script(__name__, "group_unreplied.awk")
 FIND_LIMITS = (
     LOG_VALUES
     + read_script(__name__, "describe_line.awk", PHRASES="|".join(PHRASES), SERVICES="|".join(SERVICES))
-    + read_script(__name__, "find_limits.awk")
+    + read_script(__name__, "find_limits.awk", LOOK_BACK_SECONDS=60 * LOOK_BACK_MINUTES)
 )
-_LOG_LIMITS = {"MAX_LOGS": 30, "MAX_LINES": 100, "MAX_LOG_BYTES": 100_000}
+_LOG_LIMITS = {"MAX_LOGS": 30, "MAX_LINES": 500, "MAX_LOG_BYTES": 100_000, "LOOK_BACK_MINUTES": LOOK_BACK_MINUTES}
 _READ_FOUND_LOGS = LOG_FUNCTIONS + read_script(
     __name__,
     "read_found_logs.sh",
+    DENIED=DENIED_STATUS,
     READ_DIRECTORY=read_script(__name__, "read_directory.sh", **_LOG_LIMITS),
     **_LOG_LIMITS,
 )
@@ -42,8 +45,10 @@ READ_LOGS = (
         MAX_LISTING_SECONDS=3,
         MAX_READING_SECONDS=2,
         MAX_LOG_OWNERS=16,
+        MAX_OLDER_LOGS=10,
         FIND_LIMITS=FIND_LIMITS,
         READ_FOUND_LOGS=_READ_FOUND_LOGS,
+        **_LOG_LIMITS,
     )
     + read_script(__name__, "read_own_log.sh")
 )
