@@ -107,6 +107,8 @@ class Settings(BaseModel):
     """Days to keep resolved faults. One that returns within a month is reported as a recurrence."""
     retention_runs: int = Field(default=365, ge=MIN_FAULT_DAYS, le=MAX_DAYS)
     """Days to keep sweep runs, expired silences and the sysctls of hosts that are no longer checked."""
+    retention_removed: int = Field(default=2, ge=1, le=MAX_DAYS)
+    """Days to keep the measurements of a pod or container that is gone."""
     log_format: Literal["console", "json"] = "console"
     """Log format: `console` for people, `json` for log collectors."""
     log_level: Literal["debug", "info", "warning", "error"] = "info"
@@ -193,6 +195,12 @@ class Settings(BaseModel):
 
     @property
     def retention(self) -> Retention:
+        # A period that the user has set applies to all measurements, including those of workloads.
+        chosen = {
+            f"workload_{name}": getattr(self, f"retention_{name}") * DAY
+            for name in ("raw", "hourly", "daily")
+            if f"retention_{name}" in self.model_fields_set
+        }
         return Retention(
             raw=self.retention_raw * DAY,
             hourly=self.retention_hourly * DAY,
@@ -200,6 +208,8 @@ class Settings(BaseModel):
             visits=self.retention_statuses * DAY,
             faults=self.retention_faults * DAY,
             fires=self.retention_runs * DAY,
+            removed=self.retention_removed * DAY,
+            **chosen,
         )
 
 

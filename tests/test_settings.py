@@ -33,9 +33,10 @@ def test_every_age_is_set_in_days_in_the_file_or_the_environment(tmp_path: Path)
     file.write_text("[retention]\nraw = 2\nhourly = 30\nstatuses = 14\n")
     environ = {
         "NETDIAG_CONFIG": str(file), "NETDIAG_RETENTION_DAILY": "400 days", "NETDIAG_RETENTION_FAULTS": "60",
-        "NETDIAG_RETENTION_RUNS": "90", "NETDIAG_RETENTION_HOURLY": "31",
+        "NETDIAG_RETENTION_RUNS": "90", "NETDIAG_RETENTION_HOURLY": "31", "NETDIAG_RETENTION_REMOVED": "5",
     }  # fmt: skip
-    days = {"raw": 2, "hourly": 31, "daily": 400, "visits": 14, "faults": 60, "fires": 90}
+    days = {"raw": 2, "hourly": 31, "daily": 400, "visits": 14, "faults": 60, "fires": 90, "removed": 5}
+    days |= {"workload_raw": 2, "workload_hourly": 31, "workload_daily": 400}
     assert load_settings(environ=environ).retention == Retention(**{name: age * DAY for name, age in days.items()})
 
 

@@ -22,7 +22,15 @@ from bot.core.trends.config_changes import (
     merge_reading,
 )
 from bot.core.trends.history import Baseline, KernelSetting, Point
-from bot.core.trends.retention import DAY, HOUR, Retention, downsample_points, floor_to_step, visit_points
+from bot.core.trends.retention import (
+    DAY,
+    Retention,
+    downsample_points,
+    find_removed_series,
+    floor_to_step,
+    is_workload,
+    visit_points,
+)
 from bot.engine.ports.store import JournalDown, VisitResults
 from tests.fakes.journal import MemoryJournal
 
@@ -311,17 +319,21 @@ class MemoryHistory:
     def _thin_points(self, now: datetime) -> int:
         keep, gone = self.retention, 0
         for key, points in list(self.points.items()):
-            for fine, coarse, age in ((0, HOUR, keep.raw), (HOUR, DAY, keep.hourly)):
+            for fine, coarse, age in keep.list_stages(workload=is_workload(key[1])):
                 cut = floor_to_step(now - _seconds(age), DAY)
                 old = [point for point in points.values() if point.step == fine and point.at < cut]
-                stretches = {floor_to_step(point.at, coarse) for point in old}
-                merged = [*old, *(point for point in points.values() if point.step == coarse and point.at in stretches)]
                 gone += _drop(points, [(fine, point.at) for point in old])
-                points.update({(coarse, point.at): point for point in downsample_points(merged, coarse)})
-            cut = floor_to_step(now - _seconds(keep.daily), DAY)
-            gone += _drop(points, [step for step in points if step[0] == DAY and step[1] < cut])
+                if coarse is not None:
+                    stretches = {floor_to_step(point.at, coarse) for point in old}
+                    held = [point for point in points.values() if point.step == coarse and point.at in stretches]
+                    points.update({(coarse, point.at): point for point in downsample_points([*old, *held], coarse)})
             if not points:
                 del self.points[key]
+        newest: dict[str, dict[str, datetime]] = {}
+        for (host, name), points in self.points.items():
+            newest.setdefault(host, {})[name] = max(at + _seconds(step) for step, at in points)
+        for host, times in newest.items():
+            gone += sum(len(self.points.pop((host, name))) for name in find_removed_series(times, keep))
         return gone
 
 

@@ -12,6 +12,7 @@ from itertools import groupby
 from operator import attrgetter
 from typing import TYPE_CHECKING
 
+from bot.core.report.measure import split_measure_key
 from bot.core.trends.history import Point
 
 if TYPE_CHECKING:
@@ -19,6 +20,9 @@ if TYPE_CHECKING:
 
 HOUR, DAY = 3_600, 86_400
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+
+Stage = tuple[int, int | None, int]
+"""The step of a point, the step that it is merged into (None: it is deleted), and the age at which that happens."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,6 +44,39 @@ class Retention:
     settings of hosts that have not been read since.
     """
     batch: int = 100_000
+    workload_raw: int = DAY
+    """Upper limit of `raw` for the series of workloads (`is_workload`), which are nine tenths of a node's series."""
+    workload_hourly: int = 9 * DAY
+    """Upper limit of `hourly` for them. Forecasts look back nine days."""
+    workload_daily: int = 90 * DAY
+    """Upper limit of `daily` for them."""
+    removed: int = 2 * DAY
+    """Measures of a container that is gone, counted from its last value to the host's last value."""
+
+    def list_stages(self, *, workload: bool) -> Sequence[Stage]:
+        raw, hourly, daily = self.raw, self.hourly, self.daily
+        if workload:
+            raw = min(raw, self.workload_raw)
+            hourly = min(hourly, self.workload_hourly)
+            daily = min(daily, self.workload_daily)
+        return (0, HOUR, raw), (HOUR, DAY, hourly), (DAY, None, daily)
+
+
+def is_workload(key: str) -> bool:
+    """Whether a series describes a container, a process or a socket, and not the host as a whole."""
+    scope = split_measure_key(key)[1]
+    return "namespace" in scope and scope != {"namespace": "host"}
+
+
+def find_removed_series(newest: Mapping[str, datetime], keep: Retention) -> list[str]:
+    """Of one host's series, given by key with the time of their last value, those whose container is gone.
+
+    Ages count from the host's last value, so that a host that was not checked for a while keeps its history.
+    """
+    namespaces = {key: str(split_measure_key(key)[1].get("namespace", "host")) for key in newest}
+    cut = max(newest.values(), default=EPOCH) - timedelta(seconds=keep.removed)
+    present = {"host", *(namespaces[key] for key, at in newest.items() if at >= cut)}
+    return [key for key, namespace in namespaces.items() if namespace not in present]
 
 
 def floor_to_step(at: datetime, step: int) -> datetime:

@@ -504,6 +504,34 @@ async def test_measures_become_coarser_with_age(history: FleetHistory) -> None:
     assert await history.keys("node-1") == []
 
 
+def in_namespace(label: str, id_: str = "tcp-sockets", **scope: str) -> Measure:
+    return measure(1, id_, scope={"namespace": label, **scope})
+
+
+async def test_only_the_series_of_a_removed_pod_expire(
+    history: FleetHistory,
+) -> None:
+    staying = (in_namespace("host"), in_namespace("shop/db-0"))
+    occasional = (in_namespace("shop/db-0", "accept-queue"), in_namespace("host", "descriptors", process="backup"))
+    removed = in_namespace("shop/web-x2k4p")
+    await history.visited(visited(seen(measures=(*staying, *occasional, removed))))
+    await history.thin(START + 30 * DAY)
+    assert removed.key in await history.keys("node-1"), "a host that is not checked keeps its history"
+    await history.visited(visited(seen(measures=staying), at=START + 30 * DAY))
+    await history.thin(START + 30 * DAY)
+    assert await history.keys("node-1") == sorted(one.key for one in (*staying, *occasional))
+
+
+@pytest.mark.parametrize(
+    ("days", "steps"), [(1, [0, 0]), (2, [0, 3600]), (10, [3600, 86400]), (89, [3600, 86400]), (92, [86400])]
+)
+async def test_the_series_of_workloads_age_faster(history: FleetHistory, days: int, steps: list[int]) -> None:
+    await history.visited(visited(seen(measures=(in_namespace("host"), in_namespace("shop/db-0")))))
+    await history.thin(START + days * DAY)
+    found = await history.series_of(["node-1"], since=START - DAY)
+    assert [points[0].step for _, points in sorted(found.items())] == steps
+
+
 async def test_what_comes_late_is_merged_into_what_is_merged(history: FleetHistory) -> None:
     await history.visited(visited(seen(measures=(measure(2),))))
     await history.thin(START + 9 * DAY)
@@ -598,6 +626,7 @@ async def test_small_values_go_a_few_at_a_time(tmp_path: Path) -> None:
 
 # --- both are one --------------------------------------------------------------------------------------------------
 
+SCOPES = {"a": {"namespace": "host"}, "b": {"namespace": "host", "process": "nginx"}, "c": {"namespace": "shop/web"}}
 VISITS = st.lists(
     st.tuples(
         st.integers(0, 120 * 24 * 60),  # minutes from the start: four months
@@ -617,7 +646,7 @@ async def test_the_real_store_and_the_one_in_memory_age_alike(
     memory, history = MemoryHistory(), HistoryStore(shared_store._line, Retention(batch=50))
     await empty(shared_store)
     for minutes, host, values in visits:
-        measures = tuple(measure(value, name, limit=limit) for name, value, limit in values)
+        measures = tuple(measure(value, name, limit=limit, scope=SCOPES[name]) for name, value, limit in values)
         left = visited(seen(host, measures=measures), at=START + timedelta(minutes=minutes))
         await memory.visited(left)
         await history.visited(left)

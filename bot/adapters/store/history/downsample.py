@@ -20,12 +20,15 @@ from bot.adapters.store.times import to_microseconds
 from bot.adapters.store.write_lock import Transactions
 from bot.core.faults.fault import ENDED_STAGES
 from bot.core.trends.config_changes import KEPT_FOR
-from bot.core.trends.retention import DAY, HOUR, Retention, downsample_points, floor_to_step
+from bot.core.trends.retention import DAY, Retention, downsample_points, find_removed_series, floor_to_step
 from bot.engine.ports.value_kinds import EXPIRING_KINDS
 
 ROWS_PER_TRANSACTION = 5_000
 SERIES_PER_TRANSACTION = 40
 """With a value every 15 minutes, one day of this many series is about 4,000 rows."""
+
+IS_WORKLOAD = tables.series.c.key.contains('"namespace":') & ~tables.series.c.key.endswith(' {"namespace":"host"}')
+"""`bot.core.trends.retention.is_workload` in SQL, because a fleet has a million series."""
 
 PendingSeries = tuple[int, int]
 """A series ID, and the start of its oldest day to downsample, in microseconds."""
@@ -103,27 +106,52 @@ async def _delete_old_digests(line: Transactions, keep: Retention, now: datetime
 
 async def _downsample_measures(line: Transactions, keep: Retention, now: datetime) -> int:
     gone = 0
-    for fine, coarse, age in ((0, HOUR, keep.raw), (HOUR, DAY, keep.hourly), (DAY, None, keep.daily)):
-        cut = to_microseconds(floor_to_step(now - timedelta(seconds=age), DAY))
-        while pending := await _find_pending_series(line, fine, cut):
-            for day, aged in groupby(pending, key=itemgetter(1)):
-                for some in split_items([number for number, _ in aged], SERIES_PER_TRANSACTION):
+    for workload in (True, False):
+        for fine, coarse, age in keep.list_stages(workload=workload):
+            cut = to_microseconds(floor_to_step(now - timedelta(seconds=age), DAY))
+            while pending := await _find_pending_series(line, fine, cut, workload=workload):
+                for day, some in _split_by_day(pending):
                     if gone >= keep.batch:
                         return gone
                     async with line.alone() as connection:
                         gone += await _merge_day(connection, some, day, fine, coarse)
+    gone += await _delete_removed_series(line, keep, keep.batch - gone)
     await _delete_empty_series(line)
     return gone
 
 
-async def _find_pending_series(line: Transactions, fine: int, cut: int) -> Sequence[PendingSeries]:
+async def _find_pending_series(line: Transactions, fine: int, cut: int, *, workload: bool) -> Sequence[PendingSeries]:
     point = tables.points.c
     oldest = select(func.min(point.at)).where(point.series == tables.series.c.id, point.step == fine).scalar_subquery()
+    wanted = select(tables.series.c.id, oldest).where(IS_WORKLOAD if workload else ~IS_WORKLOAD, oldest < cut)
     async with line.read_past() as connection:
-        found = (await connection.execute(select(tables.series.c.id, oldest))).all()
+        found = (await connection.execute(wanted)).all()
     day = DAY * series.SECOND
-    aged = [(number, at // day * day) for number, at in found if at is not None and at < cut]
-    return sorted(aged, key=itemgetter(1, 0))
+    return sorted(((number, at // day * day) for number, at in found), key=itemgetter(1, 0))
+
+
+def _split_by_day(pending: Sequence[PendingSeries]) -> Iterator[tuple[int, Sequence[int]]]:
+    for day, aged in groupby(pending, key=itemgetter(1)):
+        for some in split_items([number for number, _ in aged], SERIES_PER_TRANSACTION):
+            yield day, some
+
+
+async def _delete_removed_series(line: Transactions, keep: Retention, batch: int) -> int:
+    """Delete the points of containers that are gone, until about `batch` are deleted. Return how many were."""
+    async with line.read_past() as connection:
+        hosts = (await connection.execute(select(tables.series.c.host).distinct())).scalars().all()
+    gone = 0
+    for host in hosts:
+        async with line.read_past() as connection:
+            found = await series.read_newest_times(connection, host)
+        removed = find_removed_series({key: at for key, (_, at) in found.items()}, keep)
+        for some in split_items([found[key][0] for key in removed], SERIES_PER_TRANSACTION):
+            if gone >= batch:
+                return gone
+            points = delete(tables.points).where(tables.points.c.series.in_(some))
+            async with line.alone() as connection:
+                gone += (await connection.execute(points)).rowcount
+    return gone
 
 
 async def _merge_day(

@@ -7,7 +7,7 @@ from datetime import datetime
 from operator import attrgetter
 from typing import Any
 
-from sqlalchemy import ColumnElement, RowMapping, insert, select
+from sqlalchemy import ColumnElement, RowMapping, func, insert, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from bot.adapters.store.history import tables
@@ -37,6 +37,18 @@ async def put_measures(connection: AsyncConnection, hosts: Sequence[HostReport],
 
 async def list_keys(connection: AsyncConnection, host: str) -> Sequence[str]:
     return sorted(key for _, key in await _fetch_series_ids(connection, {host}))
+
+
+async def read_newest_times(connection: AsyncConnection, host: str) -> Mapping[str, tuple[int, datetime]]:
+    """The ID of each series of a host that has points, and the end of its newest point, by key."""
+    one, point = tables.series.c, tables.points.c
+    # One subquery for each step, finest first: each reads one end of a range of the primary key.
+    ends = [
+        select(func.max(point.at)).where(point.series == one.id, point.step == step).scalar_subquery() + step * SECOND
+        for step in reversed(STEPS)
+    ]
+    found = await connection.execute(select(one.key, one.id, func.coalesce(*ends)).where(one.host == host))
+    return {key: (number, from_microseconds(at)) for key, number, at in found if at is not None}
 
 
 async def read_series(
