@@ -18,6 +18,7 @@ from bot.core.trends.config_changes import (
     ConfigChange,
     StoredSettings,
     find_reading_time,
+    is_superseded,
     limit_changes,
     merge_reading,
 )
@@ -155,7 +156,7 @@ class MemoryHistory:
     def _record(self, hosts: Sequence[HostReport], at: datetime) -> None:
         for host in hosts:
             name, taken = host.host, find_reading_time(host, at)
-            if (host.settings or host.config) and self.seen.get(name, taken) <= taken:
+            if (host.settings or host.config) and not is_superseded(taken, self.seen.get(name, taken), at):
                 self.seen[name], reading = taken, {**host.config, **host.settings}
                 self.kernel[name], changes = merge_reading(
                     self.kernel.get(name, {}), reading, to_microseconds(at), taken
@@ -240,13 +241,13 @@ class MemoryHistory:
         found = {(host, key): await self.series(host, key, since=since) for host, key in wanted}
         return {key: points for key, points in found.items() if points}
 
-    async def settings(self, hosts: Sequence[str]) -> Sequence[KernelSetting]:
+    async def settings(self, hosts: Sequence[str], *, parts: bool = False) -> Sequence[KernelSetting]:
         self._up()
         return [
             KernelSetting(host, key, value, from_microseconds(since), before)
             for host in sorted(self.kernel.keys() & hosts)
             for key, (value, since, before) in sorted(self.kernel[host].items())
-            if "\t" not in key
+            if parts or "\t" not in key
         ]
 
     async def record_config(self, hosts: Sequence[HostReport], at: datetime) -> None:

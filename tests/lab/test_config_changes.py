@@ -113,3 +113,19 @@ async def test_the_route_whose_change_broke_a_client_is_put_back(here: Desk) -> 
     await sh(here, 'ip route replace 10.81.0.0/24 via 10.80.0.77; run client $PYTHON -c "$1"; sleep 3', CLIENT)
     done = await here.carry(offered(await here.look(HOST), "connections-failing", "route.replace"))
     assert done.effect is Effect.RESOLVED, done.effect_note
+
+
+async def test_diff_lists_a_default_route_among_too_many_routes_and_says_what_it_skipped(here: Desk) -> None:
+    await sh(
+        here,
+        """ip route add default via 10.77.0.2 table 9
+        seq 0 3100 | awk '{ printf "route add 10.%d.%d.0/24 via 10.77.0.2 table 9\\n", 100 + $1 / 250, $1 % 250 }' |
+          ip -batch -""",
+    )
+    await diff(here)
+    await sh(here, "ip route del default table 9; peer newcomer")
+    found = await here.app.read_diff(HOST, "1h", ASKER)
+    await sh(here, "ip route flush table 9")
+    assert [one.after for one in found.changes if one.key == "0.0.0.0/0 table 9"] == ["via 10.77.0.2 dev vfar", None]
+    assert any("ipv4 routes other than the default routes" in line for line in found.missing)
+    assert any("no snapshot from the start" in line for line in found.missing)

@@ -15,8 +15,8 @@ LIVE = frozenset({"net.netfilter.nf_conntrack_count"})
 SIZED = frozenset({"net.ipv4.tcp_mem", "net.ipv4.udp_mem"})
 """Settings that the kernel derives from the free memory at boot. Small differences mean nothing."""
 CLOSE = 0.05
-NAMESPACES, TAKEN = "\tnamespaces", "\ttaken"
-"""Keys of `HostReport.config`: the labels of all namespaces by id, as JSON, and the time of the reading."""
+NAMESPACES, SKIPPED, TAKEN = "\tnamespaces", "\tskipped", "\ttaken"
+"""Keys of `HostReport.config`: the namespaces' labels and skipped parts by id, as JSON, and the time of the reading."""
 
 
 def comparable_settings(netns: Mapping[str, Any], sysctl_net: Mapping[str, Any]) -> Mapping[str, str]:
@@ -35,6 +35,8 @@ def pack_config(netns: Mapping[str, Any], net_config: Mapping[str, Any], taken: 
     labels = {inode: space["label"] for inode, space in netns["namespaces"].items()}
     shared = [label for label, count in Counter(labels.values()).items() if count > 1]
     found = {NAMESPACES: json.dumps(labels), TAKEN: taken.isoformat()}
+    if skipped := net_config.get("skipped"):
+        found[SKIPPED] = json.dumps(skipped)
     for inode, parts in net_config["namespaces"].items():
         if (label := labels.get(inode)) and label not in shared:
             found |= {

@@ -22,6 +22,10 @@ def format_route_key(to: str, table: str, metric: str) -> str:
     return to + f" table {table}" * (table != "main") + f" metric {metric}" * (metric != "0")
 
 
+def is_default_route(key: str) -> bool:
+    return key.startswith(("0.0.0.0/0", "::/0"))
+
+
 def parse_route(key: str, value: str) -> Fields | None:
     """The parameters of a route. None if they cannot express all of it, as with several next hops."""
     to, *words = f"{key} {value}".split()

@@ -1,21 +1,27 @@
 """Compares a host's stored network configuration with a new reading, and describes the differences."""
 
+from collections import defaultdict, deque
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import datetime, timedelta
 from difflib import SequenceMatcher
 from typing import Any
 
-from bot.core.diagnosis.kernel_settings import NAMESPACES, TAKEN, list_namespaces, same_value, unpack_part
+from bot.core.diagnosis.kernel_settings import NAMESPACES, SKIPPED, TAKEN, list_namespaces, same_value, unpack_part
+from bot.core.hosts.routing import is_default_route
 from bot.core.report.report import HostReport
 from bot.core.text import format_count
-from bot.core.timestamps import format_timestamp
+from bot.core.timestamps import format_timestamp, format_utc
 
 StoredSettings = dict[str, tuple[str, int, str | None]]
 """A host's settings and packed parts: key to (value, last change in microseconds, previous value of a sysctl)."""
 
 KEPT_FOR = timedelta(days=90)
-MAX_KEPT, MAX_PER_PART = 300, 40
+MAX_KEPT, MAX_PER_PART = 400, 40
+DROPPED = "dropped"
+"""The part of an entry that stands for changes which no longer fitted in the history. Its key is their kind."""
+DEFAULTS = " defaults"
+"""Ends the name of the part with the default routes, which is read even if there are too many routes to compare."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,6 +48,8 @@ class ConfigChange:
 
     @property
     def text(self) -> str:
+        if self.part == DROPPED:
+            return f"some {self.key} changes up to {format_utc(self.at)} were dropped, because there were too many"
         name = f"{self.kind if self.kind in ('route', 'address') else self.part} {self.key}"
         where, by = (
             f"in {self.namespace}: " * (self.namespace != "host"),
@@ -78,6 +86,11 @@ def find_reading_time(report: HostReport, stored: datetime) -> datetime:
     return datetime.fromisoformat(report.config[TAKEN]) if TAKEN in report.config else stored
 
 
+def is_superseded(taken: datetime, newest: datetime, now: datetime) -> bool:
+    """Whether the stored reading from `newest` is later than one from `taken`. One from the future is a clock jump."""
+    return taken < newest <= now
+
+
 def merge_reading(
     held: StoredSettings, reading: Mapping[str, str], at: int, taken: datetime
 ) -> tuple[StoredSettings, list[ConfigChange]]:
@@ -87,11 +100,14 @@ def merge_reading(
     changes: list[ConfigChange] = []
     for key, value in reading.items():
         before, (label, name) = held[key][0] if key in held else None, _split_key(key)
-        if before == value or key in (NAMESPACES, TAKEN):
+        if before == value or key in (NAMESPACES, SKIPPED, TAKEN):
             continue
         merged[key] = (value, at, None if "\t" in key else before)
         if before is not None and "\t" in key:
-            changes += (ConfigChange(taken, label, name, *one) for one in _compare_part(name, before, value))
+            differences = _compare_part(name, before, value)
+            if key + DEFAULTS in held:
+                differences = (one for one in differences if not is_default_route(one[0]))
+            changes += (ConfigChange(taken, label, name.removesuffix(DEFAULTS), *one) for one in differences)
         elif before is not None and not same_value(key, before, value):
             changes.append(ConfigChange(taken, label, "sysctl", name, before, value))
     return merged, _shorten(_collapse_interfaces(changes))
@@ -152,7 +168,21 @@ def _shorten(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
 
 
 def limit_changes(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
-    """The changes to keep, oldest first. Interface churn from containers has a separate quota."""
+    """The changes to keep, oldest first, with a `DROPPED` entry for each kind that lost some.
+
+    The source with the most changes loses its oldest, so that container churn cannot push out anything else.
+    """
     recent = [change for change in changes if change.at > changes[-1].at - KEPT_FOR]
-    churn, rest = ([one for one in recent if (one.part == "interface") == wanted] for wanted in (True, False))
-    return sorted(churn[-MAX_KEPT // 3 :] + rest[-MAX_KEPT:], key=lambda change: change.at)
+    dropped = {change.key: change.at for change in recent if change.part == DROPPED}
+    sources: dict[tuple[bool, str, bool], deque[int]] = defaultdict(deque)
+    for number, change in enumerate(recent):
+        if change.part != DROPPED:
+            # Container engines keep their rules in chains of their own.
+            built_in = change.key.upper().endswith((" INPUT", " OUTPUT", " FORWARD"))
+            sources[change.namespace == "host", change.part, built_in].append(number)
+    for _ in range(sum(map(len, sources.values())) - MAX_KEPT):
+        lost = recent[max(sources.values(), key=len).popleft()]
+        dropped[lost.kind] = max(lost.at, dropped.get(lost.kind, lost.at))
+    kept = [recent[number] for number in sorted(number for source in sources.values() for number in source)]
+    kept += [ConfigChange(at, "host", DROPPED, kind, None, None) for kind, at in dropped.items()]
+    return sorted(kept, key=lambda change: change.at)

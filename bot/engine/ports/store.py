@@ -189,8 +189,8 @@ class FleetHistory(Protocol):
     ) -> Mapping[tuple[str, str], Sequence[Point]]:
         """The measures with these (host, key), read together. Those without points are left out."""
 
-    async def settings(self, hosts: Sequence[str]) -> Sequence[KernelSetting]:
-        """The last known kernel settings."""
+    async def settings(self, hosts: Sequence[str], *, parts: bool = False) -> Sequence[KernelSetting]:
+        """The last known kernel settings. With `parts`, also the packed parts of the configuration."""
 
     async def record_config(self, hosts: Sequence[HostReport], at: datetime) -> None:
         """Store the settings and configuration of hosts, and what changed, as `visited` and `judged` also do."""

@@ -13,7 +13,8 @@ from bot.core.hosts.host import Host, HostFailure
 from bot.core.people import Actor
 from bot.core.report.report import HostReport
 from bot.core.timestamps import format_timestamp, format_utc
-from bot.core.trends.config_changes import ConfigChange, ConfigDiff
+from bot.core.trends.config_changes import DROPPED, KEPT_FOR, ConfigChange, ConfigDiff
+from bot.core.trends.config_gaps import describe_new_parts, describe_unread_parts
 from bot.core.trends.drift import mark_own_changes
 from bot.core.trends.flow_changes import FLOW_SCOPE, add_related_changes
 from bot.core.visit.probe import Unknown
@@ -54,13 +55,22 @@ class ConfigHistory:
         if isinstance(report, str):
             missing.append(f"{host.name} could not be read: {report}")
         else:
-            await self.history.record_config([report], now)
+            await self.history.record_config([report], self.observer.clock.now())
+            missing += describe_unread_parts(report.config)
             missing += [f"reading the firewall and containers requires root: {report.not_root}"] * bool(report.not_root)
-        if first is None or first > since:
-            since_when = f"the first snapshot is from {format_utc(first)}" if first else "there is no earlier snapshot"
-            missing.append(since_when)
-        changes = await load_changes(self.history, self.journal, [host.name], since)
-        return ConfigDiff(host.name, since, not isinstance(report, str), changes.get(host.name, ()), missing)
+        stored = (await load_changes(self.history, self.journal, [host.name], since)).get(host.name, ())
+        changes = [change for change in stored if change.part != DROPPED]
+        missing += [change.text for change in stored if change.part == DROPPED]
+        if first is None:
+            missing.append("there is no earlier snapshot")
+        else:
+            if first > since:
+                missing.append(f"the first snapshot is from {format_utc(first)}")
+            parts = await self.history.settings([host.name], parts=True)
+            missing += describe_new_parts(parts, stored, max(first, since))
+            if max(first, since) < now - KEPT_FOR:
+                missing.append(f"changes are kept for {KEPT_FOR.days} days")
+        return ConfigDiff(host.name, since, not isinstance(report, str), changes, missing)
 
     async def _read(self, host: Host) -> HostReport | str:
         seen = await self.observer.glance(host, ["net_config_full", "listen_queues"])
@@ -79,7 +89,7 @@ class ConfigHistory:
             full = await self._read(host)
             report = report if isinstance(full, str) else report.model_copy(update={"config": full.config})
         try:
-            await self.history.record_config([report], now)
+            await self.history.record_config([report], self.observer.clock.now())
             changes = (await load_changes(self.history, self.journal, [host.name], now - LOOK_BACK)).get(host.name, ())
         except JournalDown as error:
             log.warning("config.changes.unread", host=host.name, why=str(error))

@@ -9,6 +9,8 @@ import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
+from pydantic import Field
+
 from bot.core.visit.probe import Cost, Facts, JoinedFacts, ParseError, Probe, Reading, Scope
 from bot.core.visit.scripts import read_script
 from bot.probes._text import FIND_IP, FIND_RULE_SAVERS, require_evidence, require_tools
@@ -36,6 +38,7 @@ _SYSCTLS = (
 )
 """Patterns under /proc/sys/net. They must not match a counter or a secret, such as tcp_fastopen_key."""
 _SECTION = re.compile(r"^= (.*)\n?", re.MULTILINE)
+_FIREWALL = re.compile(r"firewall [a-z6-]{1,20}")
 
 
 class NetConfigFacts(Facts):
@@ -44,7 +47,9 @@ class NetConfigFacts(Facts):
     namespaces: dict[str, dict[str, dict[str, str]]]
     """Values by namespace id, part and key: `["link"]["eth0 mtu"]` is "1500". Parts are `link`, `offload`, `sysctl`,
     `tuning` (the sysctls that `sysctl_net` reads too), `resolver`, `listener`, `firewall TOOL`, and `ipv4` or `ipv6`
-    followed by `address`, `route` or `rule`. A part that was not read completely is missing."""
+    followed by `address`, `route`, `route defaults` or `rule`. A part that was not read completely is missing."""
+    skipped: dict[str, list[str]] = Field(default_factory=dict)
+    """The parts that were too large or could not be listed, by namespace id."""
 
 
 def compose_script(*, full: bool) -> str:
@@ -68,16 +73,30 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> NetConfigFacts:
         raise ParseError(f"expected a network namespace, got {readings[-1].text[:60]!r}")
     found: dict[str, dict[str, Entries]] = {}
     parts: dict[str, Entries] = {}
+    attempted: dict[str, list[str]] = {}
+    netns = ""
     for name, text in zip(sections[::2], sections[1::2], strict=True):
         if name.startswith("in "):
-            parts = found.setdefault(name[3:], {})
+            netns = name[3:]
+            parts = found.setdefault(netns, {})
         else:
+            attempted.setdefault(netns, []).extend(_list_expected_parts(name))
             parts.update(_parse_sysctls(text) if name == "sysctl" else _parse_section(name, text.split("\n")))
     if isinstance(queues := seen.get("listen_queues"), ListenFacts) and not queues.unseen:
         own = sections[0][3:]  # the listeners of other namespaces are read only when their queues fill
         ports = (one.local for one in queues.listeners if one.netns == own and one.port < FIRST_EPHEMERAL_PORT)
         found[own]["listener"] = dict.fromkeys(ports, "tcp")
-    return NetConfigFacts(namespaces={netns: parts for netns, parts in found.items() if parts})
+    skipped = {netns: [name for name in names if name not in found[netns]] for netns, names in attempted.items()}
+    return NetConfigFacts(
+        namespaces={netns: parts for netns, parts in found.items() if parts},
+        skipped={netns: names for netns, names in skipped.items() if names},
+    )
+
+
+def _list_expected_parts(section: str) -> tuple[str, ...]:
+    if section in ("ipv4", "ipv6"):
+        return tuple(f"{section} {kind}" for kind in ("address", "rule", "route", "route defaults"))
+    return (section,) if _FIREWALL.fullmatch(section) else ()
 
 
 def _parse_section(name: str, lines: Sequence[str]) -> Iterator[tuple[str, Entries]]:
@@ -89,7 +108,7 @@ def _parse_section(name: str, lines: Sequence[str]) -> Iterator[tuple[str, Entri
         yield name, join_entries(("resolv.conf", line) for line in lines if line)
     elif name == "offload":
         yield name, join_entries(list_offloads(lines))
-    elif re.fullmatch(r"firewall [a-z6-]{1,20}", name) and "complete" in lines:
+    elif _FIREWALL.fullmatch(name) and "complete" in lines:
         yield name, join_entries(list_firewall_rules(lines))
 
 

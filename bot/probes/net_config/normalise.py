@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from bot.core.hosts.routing import format_route_key
+from bot.core.hosts.routing import format_route_key, is_default_route
 from bot.core.text import sanitize_text
 
 Entries = dict[str, str]
@@ -53,7 +53,9 @@ def parse_ip(family: str, lines: Sequence[str]) -> Iterator[tuple[str, Entries]]
     yield f"{family} address", join_entries(_list_addresses(lines))
     if "complete" in lines:
         yield f"{family} rule", join_entries(rules)
-        if len(routes := join_entries(_list_routes(lines, family))) <= MAX_ROUTES:
+        routes = join_entries(_list_routes(lines, family))
+        yield f"{family} route defaults", {key: value for key, value in routes.items() if is_default_route(key)}
+        if len(routes) <= MAX_ROUTES:
             yield f"{family} route", routes
 
 

@@ -17,6 +17,7 @@ from bot.adapters.store.history import HistoryStore
 from bot.adapters.store.history.downsample import ROWS_PER_TRANSACTION
 from bot.adapters.store.history.sweep_runs import format_digest, parse_short_digest
 from bot.core.change import kill_switch as halting
+from bot.core.diagnosis.kernel_settings import pack_config
 from bot.core.faults.fault import Fault, FaultStage, Notified
 from bot.core.faults.silence import Silence
 from bot.core.hosts.host import HostFailure
@@ -475,6 +476,18 @@ async def test_a_pause_is_in_force_until_its_end_and_is_taken_back_by_one_that_e
     assert await history.pauses(now=after(50)) == [pause]
     await history.pause(replace(pause, until=after(60)))
     assert await history.pauses(now=after(60)) == []
+
+
+async def test_a_late_reading_is_ignored_but_one_after_a_clock_jump_is_not(history: FleetHistory) -> None:
+    async def record(mtu: str, taken: datetime, now: datetime) -> list[str | None]:
+        spaces, config = {"1": {"label": "host"}}, {"1": {"link": {"eth0 mtu": mtu}}}
+        reading = pack_config({"namespaces": spaces}, {"namespaces": config}, taken)
+        await history.record_config([seen(config=reading)], now)
+        return [one.after for one in (await history.config_changes(["node-1"], since=START)).get("node-1", ())]
+
+    await record("1500", START + DAY, START + DAY)
+    assert await record("1400", START + DAY - HOUR, START + DAY + HOUR) == []
+    assert await record("1300", START + HOUR, START + HOUR) == ["1300"]
 
 
 # --- age -----------------------------------------------------------------------------------------------------------

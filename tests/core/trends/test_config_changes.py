@@ -10,7 +10,7 @@ import pytest
 from bot import actions
 from bot.core.diagnosis.kernel_settings import pack_config
 from bot.core.report.report import Finding, Offer, Severity
-from bot.core.trends.config_changes import MAX_KEPT, ConfigChange, StoredSettings, limit_changes, merge_reading
+from bot.core.trends.config_changes import DROPPED, MAX_KEPT, ConfigChange, StoredSettings, limit_changes, merge_reading
 from bot.core.trends.flow_changes import Flow, add_related_changes, find_related_changes, plan_revert
 
 NOW = datetime(2030, 5, 13, 9, tzinfo=UTC)
@@ -56,9 +56,21 @@ def test_a_flood_of_changes_is_cut_and_counted() -> None:
 
 def test_containers_that_come_and_go_do_not_displace_other_changes() -> None:
     route, old = change("ipv4 route", "10.2.0.0/24", "dev a", None), NOW - timedelta(days=91)
-    kept = limit_changes([replace(route, at=old), route, *[change("interface", "veth1", None, "veth")] * 1_000])
-    assert [one for one in kept if one.kind == "route"] == [route]
-    assert len(kept) < MAX_KEPT
+    rule = change("firewall iptables", "filter INPUT", None, "-j DROP")
+    churn = [change("interface", "veth1", None, "veth"), change("firewall iptables", "nat DOCKER", None, "-j DNAT")]
+    kept = limit_changes(limit_changes([replace(route, at=old), route, rule, *churn * 1_000]))
+    assert kept[:2] == [route, rule]
+    assert len(kept) == MAX_KEPT + 2
+    assert {one.key for one in kept if one.part == DROPPED} == {"interface", "firewall"}
+
+
+def test_a_default_route_is_compared_once_however_many_routes_there_are() -> None:
+    default = {"0.0.0.0/0": "via 10.0.0.1 dev a"}
+    small = pack(host={"ipv4 route defaults": default, "ipv4 route": default})
+    large, none = pack(host={"ipv4 route defaults": {}}), pack(host={"ipv4 route defaults": {}, "ipv4 route": {}})
+    removed = [("0.0.0.0/0", "via 10.0.0.1 dev a", None)]
+    assert compare(small, none) == compare(small, large) == compare(small, large, none) == removed
+    assert compare(pack(host={"ipv4 route": default}), none) == removed, "a snapshot of an earlier release"
 
 
 @pytest.mark.parametrize(

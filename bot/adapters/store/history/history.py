@@ -110,9 +110,9 @@ class HistoryStore:
         async with self._line.alone() as connection:
             await visits.release_notifications(connection, channel, said)
 
-    async def settings(self, hosts: Sequence[str]) -> Sequence[KernelSetting]:
+    async def settings(self, hosts: Sequence[str], *, parts: bool = False) -> Sequence[KernelSetting]:
         async with self._line.read_past() as connection:
-            return await visits.get_settings(connection, hosts)
+            return await visits.get_settings(connection, hosts, parts=parts)
 
     async def record_config(self, hosts: Sequence[HostReport], at: datetime) -> None:
         async with self._line.alone() as connection:

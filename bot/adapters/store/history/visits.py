@@ -17,7 +17,14 @@ from bot.core.faults.fault import ENDED_STAGES, Fault, FaultStage, fault_end, me
 from bot.core.report.report import HostReport
 from bot.core.sweep.channel_state import mark_notified, remaining_notifications, undo_notified
 from bot.core.sweep.digest import FaultNotification
-from bot.core.trends.config_changes import KEPT_FOR, ConfigChange, find_reading_time, limit_changes, merge_reading
+from bot.core.trends.config_changes import (
+    KEPT_FOR,
+    ConfigChange,
+    find_reading_time,
+    is_superseded,
+    limit_changes,
+    merge_reading,
+)
 from bot.core.trends.history import KernelSetting
 from bot.engine.ports.store import VisitResults
 
@@ -149,13 +156,15 @@ def _format_fault_row(fault: Fault) -> Mapping[str, Any]:
     }
 
 
-async def get_settings(connection: AsyncConnection, hosts: Sequence[str]) -> Sequence[KernelSetting]:
+async def get_settings(
+    connection: AsyncConnection, hosts: Sequence[str], *, parts: bool = False
+) -> Sequence[KernelSetting]:
     wanted = select(settings).where(settings.c.host.in_(hosts)).order_by(settings.c.host)
     return [
         KernelSetting(row["host"], key, value, from_microseconds(since), before)
         for row in await rows.fetch_all(connection, wanted)
         for key, (value, since, before) in sorted(json.loads(row["body"]).items())
-        if "\t" not in key
+        if parts or "\t" not in key
     ]
 
 
@@ -176,7 +185,7 @@ async def put_settings(connection: AsyncConnection, hosts: Sequence[HostReport],
         changed, same = [], []
         for host in some:
             row, taken = stored.get(host.host), find_reading_time(host, at)
-            if row is not None and row["seen"] > taken:
+            if row is not None and is_superseded(taken, row["seen"], at):
                 continue
             held = json.loads(row["body"]) if row else {}
             merged, changes = merge_reading(held, {**host.config, **host.settings}, to_microseconds(at), taken)

@@ -1,0 +1,54 @@
+"""Describes what `diff` could not compare, so that no difference is mistaken for no change."""
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
+
+from bot.core.diagnosis.kernel_settings import SKIPPED, list_namespaces
+from bot.core.text import format_first_names
+from bot.core.trends.config_changes import DEFAULTS, ConfigChange
+from bot.core.trends.history import KernelSetting
+
+
+def describe_unread_parts(config: Mapping[str, str]) -> Iterator[str]:
+    """What is missing from a reading of all namespaces."""
+    labels = list_namespaces(config)
+    read = {key.partition("\t")[0] for key in config}
+    if unread := sorted(set(labels.values()) - read):
+        yield f"not compared, because they were not read or their name is not unique: {format_first_names(unread)}"
+    skipped: list[str] = []
+    for netns, parts in json.loads(config.get(SKIPPED, "{}")).items():
+        for part in parts:
+            if not part.endswith(DEFAULTS):
+                has_defaults = part.endswith(" route") and part + DEFAULTS not in parts
+                name = f"{part}s other than the default routes" if has_defaults else part
+                skipped.append(_name_part(labels.get(netns, netns), name))
+    if skipped:
+        yield f"not compared, because they are too large or could not be listed: {format_first_names(skipped)}"
+
+
+def describe_new_parts(
+    stored: Sequence[KernelSetting], changes: Sequence[ConfigChange], since: datetime
+) -> Iterator[str]:
+    """What was first read after `since`: it was stored later than that, and not because it changed."""
+    changed = {(change.namespace, change.part) for change in changes}
+    # An interface that is added or removed changes most parts of its namespace, but is listed as one change.
+    rewired = {change.namespace for change in changes if change.part == "interface"}
+    earlier: set[str] = set()
+    later: dict[str, list[str]] = {}
+    for entry in stored:
+        label, is_part, part = entry.key.partition("\t")
+        if not is_part or part.endswith(DEFAULTS):
+            continue
+        if entry.since <= since or (label, part) in changed or label in rewired:
+            earlier.add(label)
+        else:
+            later.setdefault(label, []).append(part)
+    names = [label for label in later if label not in earlier]
+    names += [_name_part(label, part) for label in later if label in earlier for part in later[label]]
+    if names:
+        yield f"no snapshot from the start of the period: {format_first_names(names)}"
+
+
+def _name_part(label: str, part: str) -> str:
+    return part if label == "host" else f"{part} in {label}"
