@@ -35,10 +35,13 @@ from bot.core.change.approval import ChangeRecord, ChangeState, Effect
 from bot.core.change.change import Change
 from bot.core.diagnosis.checks import PlainFacts, bind_items
 from bot.core.errors import Location
+from bot.core.faults.fault import ENDED_STAGES, Fault
 from bot.core.playbook.params import bind_parameters
 from bot.core.playbook.playbook import FindingCheck, MeasureRule, Playbook, required_by_playbooks
 from bot.core.report.report import Finding, HostReport
 from bot.core.status.change import _EFFECTS, ACTIVE, Phase, find_phase
+from bot.core.sweep.digest_input import DigestInput
+from bot.core.sweep.news import FaultKey, is_covered_by_cause, is_reported
 from bot.core.text import sanitize_text
 from bot.core.timestamps import parse_timestamp
 from bot.core.trends.drift import AppliedSetting
@@ -497,3 +500,14 @@ def rollout_lines(change: Change, others: Mapping[str, ChangeRecord]) -> Iterato
     for other in change.others:
         said = f"{record.state}: {record.reason}" if (record := others.get(other.change)) else "not started"
         yield Text(f"  {sanitize_text(f'{other.host} {said}', 400)}")
+
+
+def ended_with_cause(scene: DigestInput, known: Mapping[FaultKey, Fault]) -> Iterable[Fault]:
+    """Ended faults that were reported before their cause was found. The update about the cause covers them."""
+    for fault in scene.faults:
+        if (
+            is_reported(fault, scene.sweep.channel)
+            and fault.stage in ENDED_STAGES
+            and is_covered_by_cause(fault, known)
+        ):
+            yield fault

@@ -216,9 +216,9 @@ def test_a_digest_reads_from_what_is_new_to_what_was_held_back_and_nothing_of_a_
         "▲ 2 runs missed",
         "New",
         "14 hosts",
+        "Still open",
         "Resolved",
         "Removed from the inventory",
-        "Still open",
         "Unknown",
         "Changed measures",
     ]

@@ -1,4 +1,4 @@
-"""Renders a digest for the terminal: updates first, then open, unknown, changed and suppressed items."""
+"""Renders a digest for the terminal: open problems, worst first, then ended, unknown and suppressed ones."""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
@@ -16,7 +16,9 @@ from bot.core.sweep.digest_text import (
     count_hosts,
     describe_canaries,
     describe_ending,
+    describe_timing,
     format_age,
+    list_symptoms,
     summarize_news,
 )
 from bot.core.sweep.sweep import Sweep
@@ -32,10 +34,8 @@ MAX_ROWS = 40
 
 def render_digest(told: Digest, sweep: Sweep) -> RenderableType:
     parts: list[RenderableType] = [*_header_lines(told, sweep)]
-    for news in NewsKind:
-        parts += _news_section(told, news)
-    still_open = sorted(told.open, key=lambda one: (SEVERITY_RANK[one.severity], -len(one.hosts)))
-    parts += _section("Still open", [_open_line(one, told.due) for one in still_open])
+    for _, heading, lines in sorted(_list_problems(told), key=lambda section: section[0]):
+        parts += _section(heading, lines)
     parts += _section("Unknown", _unknown_lines(told.blind, told.sighted))
     parts += _section("Changed measures", _moved_lines(told.moved))
     held = [f"{format_count(one.count, 'finding')}: {sanitize_text(one.why, 300)}" for one in told.held]
@@ -61,12 +61,18 @@ def _header_lines(digest: Digest, sweep: Sweep) -> Iterator[RenderableType]:
     yield Text("")
 
 
-def _news_section(digest: Digest, news: NewsKind) -> list[RenderableType]:
-    items = sorted(
-        (item for item in digest.items if item.news is news),
-        key=lambda item: (SEVERITY_RANK[item.severity], -len(item.places)),
-    )
-    return _section(HEADINGS[news], [line for item in items for line in _item_lines(item, digest.due)])
+def _list_problems(digest: Digest) -> Iterator[tuple[int, str, list[Text]]]:
+    """The sections about findings: the rank of the worst open problem in each, its heading and its lines."""
+    ended = len(SEVERITY_RANK)
+    for news in NewsKind:
+        items = [item for item in digest.items if item.news is news and not item.folded]
+        items.sort(key=lambda item: (SEVERITY_RANK[item.severity], -len(item.places)))
+        if items:
+            rank = ended if news in ENDED_OR_BETTER else SEVERITY_RANK[items[0].severity]
+            yield rank, HEADINGS[news], [line for item in items for line in _item_lines(item, digest.due)]
+    if still_open := sorted(digest.open, key=lambda one: (SEVERITY_RANK[one.severity], -len(one.hosts))):
+        lines = [line for one in still_open for line in (_open_line(one, digest.due), *_symptom_lines(one))]
+        yield SEVERITY_RANK[still_open[0].severity], "Still open", lines
 
 
 def _item_lines(item: DigestItem, now: datetime) -> Iterator[Text]:
@@ -74,19 +80,23 @@ def _item_lines(item: DigestItem, now: datetime) -> Iterator[Text]:
     since = min((place.since for place in item.places), default=now)
     title = sanitize_text(item.title or item.id, 160)
     if item.news in ENDED_OR_BETTER:
+        if item.news is NewsKind.RESOLVED and item.places and item.places[0].relief:
+            title = sanitize_text(item.places[0].relief, 160)  # the title would not say which destination has recovered
         mark, after = describe_ending(item, item.severity, format_age(since, now))
         look = "dim" if item.news is NewsKind.LEFT else "green"
         yield Text.assemble((f"{mark} ", look), (title, "bold"), f"  {format_first_names(hosts, MAX_HOSTS)}{after}")
         return
     names = format_first_names(hosts, MAX_HOSTS)
     where = hosts[0] if len(hosts) == 1 else f"{format_count(len(hosts), 'host')}: {names}"
-    long = f", for {format_age(since, now)}" if item.news is not NewsKind.NEW else ""
+    long = f", for {format_age(since, now)}" if item.news not in (NewsKind.NEW, NewsKind.EVENT) else ""
+    long += _describe_timing(item, now)
     folds = f", explains {format_count(len(item.explains), 'more finding')}" if item.explains else ""
     first = item.places[0] if item.places else None
     if first and first.harm:
         yield impact_line(item.severity, where, first.harm, f"{item.id}{long}{folds}", alone=len(hosts) == 1)
         if first.short:
             yield Text(f"  {sanitize_text(first.short, 400)}")
+        yield from _symptom_lines(item)
         return
     yield Text.assemble(format_status(item.severity, item.id), "  ", (where, "bold"), (f"{long}{folds}", "dim"))
     if len(hosts) > 1:
@@ -96,12 +106,22 @@ def _item_lines(item: DigestItem, now: datetime) -> Iterator[Text]:
         yield Text(f"  {label}{sanitize_text(place.summary, 400)}", style="" if len(hosts) == 1 else "dim")
     if len(item.places) > MAX_PLACES:
         yield Text(f"  and {format_count(len(item.places) - MAX_PLACES, 'more place')}", style="dim")
+    yield from _symptom_lines(item)
     if item.canaries:
         yield Text(f"  {describe_canaries(item)}", style="dim")
 
 
+def _symptom_lines(line: DigestItem | OpenCause) -> list[Text]:
+    return [Text(f"  ↳ {symptom}") for symptom in list_symptoms(line)]
+
+
+def _describe_timing(line: DigestItem | OpenCause, now: datetime) -> str:
+    timing = describe_timing(line, now)
+    return f", {timing}" if timing else ""
+
+
 def _open_line(one: OpenCause, now: datetime) -> Text:
-    flapping = ", flapping" if one.flapping else ""
+    flapping = (", flapping" if one.flapping else "") + _describe_timing(one, now)
     hosts = format_first_names([sanitize_text(host, 80) for host in one.hosts], MAX_HOSTS)
     if one.harm:
         small = f"{one.id}, for {format_age(one.oldest, now)}{flapping}"

@@ -14,6 +14,7 @@ HOST_UNREAD = "host-unread"
 CHECKS_UNKNOWN = "checks-unknown"
 NETDIAG_PLAYBOOK = "netdiag"
 """The playbook name of both: no playbook file defines them."""
+SETTING_CHANGED = "setting-changed"
 
 
 class FaultStage(StrEnum):
@@ -41,6 +42,39 @@ class Notified(BaseModel):
     flapping: bool = False
     by: str = ""
     """The run whose digest notified the channel. "" for replies to users and for entries from older versions."""
+    revised: datetime | None = Field(default=None, exclude_if=lambda revised: revised is None)
+    """The fault's `revised` at that time."""
+    event: bool = Field(default=False, exclude_if=lambda event: not event)
+    """Whether it was about an event, which needs no resolution."""
+    folded: bool = Field(default=False, exclude_if=lambda folded: not folded)
+    """Whether the fault was only reported as a symptom of its cause."""
+
+
+class Occurrence(BaseModel):
+    """One event: its period, and by how much its counter rose."""
+
+    model_config = ConfigDict(frozen=True, defer_build=True, extra="forbid")
+
+    start: datetime
+    end: datetime
+    count: int = 1
+
+
+class FaultEvent(BaseModel):
+    """The events of a fault. It has its own texts, because its message may wait while the fault is seen again."""
+
+    model_config = ConfigDict(frozen=True, defer_build=True, extra="forbid")
+
+    occurrences: tuple[Occurrence, ...]
+    """Newest last."""
+    severity: Severity
+    summary: str
+    harm: str
+    short: str
+    outage: datetime | None = None
+    """If the newest is only the trace of an outage that was seen in progress: when that outage was first seen."""
+    revised: datetime | None = None
+    """The fault's `revised` after the last event that was worth a message."""
 
 
 class Fault(BaseModel):
@@ -91,10 +125,26 @@ class Fault(BaseModel):
     """What it was last about, for specific silences: see `bot.core.report.subject`."""
     expected: bool = Field(default=False, exclude_if=lambda expected: not expected)
     """Whether it is no longer tracked because it was marked as expected."""
+    hold: int = 0
+    """Seconds for which it must stay away, or stay less severe, before that is believed: see `bot.core.faults.hold`."""
+    peak: Annotated[datetime | None, SHARED] = None
+    """When it was last seen at its severity."""
+    live: Annotated[datetime | None, SHARED] = None
+    """When it was last seen in progress while it was open."""
+    revised: datetime | None = None
+    """When it last had an update that its stage and severity do not show: an event, or a new process or destination."""
+    names: Annotated[tuple[str, ...], SHARED] = ()
+    """The processes and destinations that it has been seen with."""
+    unconfirmed_names: tuple[str, ...] = ()
+    """Other such names, once for each sighting."""
+    event: FaultEvent | None = None
+    recurring: bool = False
+    """Whether it is open because its event keeps returning, and not because it is continuous."""
 
 
 def fault_end(fault: Fault) -> datetime:
-    return fault.changes[-1] if fault.changes else fault.last
+    end = fault.changes[-1] if fault.changes else fault.last
+    return max(end, fault.event.occurrences[-1].end) if fault.event else end
 
 
 def merge_notified(fault: Fault, told: Mapping[str, Notified]) -> Fault:

@@ -6,6 +6,9 @@ Enough identical observations in a row move a fault to its next stage:
     none ─seen→ SEEN ─confirmed→ OPEN ─not seen→ GOING ─absence confirmed→ RESOLVED ─seen→ SEEN …
 
 When a host is removed from the inventory, its faults become LEFT. If the host returns, they start again from nothing.
+
+Some faults must also stay away for a while before they are resolved (`hold`). An event skips these stages: its fault is
+RESOLVED from the start, and becomes OPEN only if the event keeps returning (`events`).
 """
 
 import hashlib
@@ -14,13 +17,26 @@ import re
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from itertools import pairwise
 from types import MappingProxyType
 
 from bot.core.durations import DAY
-from bot.core.faults.fault import CHECKS_UNKNOWN, ENDED_STAGES, HOST_UNREAD, NETDIAG_PLAYBOOK, Fault, FaultStage
+from bot.core.faults import events, hold
+from bot.core.faults.fault import (
+    CHECKS_UNKNOWN,
+    ENDED_STAGES,
+    HOST_UNREAD,
+    NETDIAG_PLAYBOOK,
+    SETTING_CHANGED,
+    Fault,
+    FaultEvent,
+    FaultStage,
+    Occurrence,
+)
+from bot.core.faults.sameness import list_names
 from bot.core.lean_model import share_equal, share_nothing
 from bot.core.report.order import reasons_for_unknown, root_causes, symptoms_of
-from bot.core.report.report import SEVERITY_RANK, HostReport, Severity
+from bot.core.report.report import SEVERITY_RANK, Finding, HostReport, Severity
 from bot.core.report.subject import describe_subject
 from bot.core.text import sanitize_text
 
@@ -46,6 +62,10 @@ class FaultTuning:
 MAX_CHANGES = 64
 UNKNOWN_AFTER = 2
 """Consecutive observations after which unknown checks become a fault. A busy host may occasionally skip a check."""
+CONTINUOUS_AFTER = 2
+"""Consecutive observations in progress after which a recurring event has become a continuous fault."""
+MAX_NAMES = 16
+"""A fault with more processes and destinations than this reports no further ones."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +85,10 @@ class ObservedFault:
     relief: str = ""
     short: str = ""
     subject: Mapping[str, str] = field(default_factory=share_nothing)
+    impact: float | None = None
+    """The amount of failing traffic that the severity rests on, if it rests on any."""
+    occurrence: Occurrence | None = None
+    """Set for an event."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,12 +139,18 @@ def _observe_findings(report: HostReport, asked: CheckedScope) -> Iterable[Obser
     causes = {finding.fingerprint for finding in root_causes(report)}
     for finding in report.findings:
         cause = finding.fingerprint in causes
-        folded = symptoms_of(report, finding) if cause else ()
+        symptoms = symptoms_of(report, finding) if cause else ()
+        # An event and a state are notified in different ways, so neither takes on the severity of the other.
+        folded = [finding, *(part for part in symptoms if (part.period is None) == (finding.period is None))]
+        severity = min((part.severity for part in folded), key=SEVERITY_RANK.__getitem__)
+        if finding.period and severity is Severity.INFO:
+            continue  # such as a total since boot, which says nothing about the time since the last visit
+        impacts = [hold.measure_impact(part) for part in folded if part.severity is severity]
         yield ObservedFault(
             fingerprint=finding.fingerprint,
             id=finding.id,
             playbook=finding.playbook,
-            severity=min((part.severity for part in (finding, *folded)), key=SEVERITY_RANK.__getitem__),
+            severity=severity,
             title=finding.title,
             summary=finding.summary,
             harm=finding.harm,
@@ -130,7 +160,16 @@ def _observe_findings(report: HostReport, asked: CheckedScope) -> Iterable[Obser
             params=asked.playbooks.get(finding.playbook) or asked.fleet.get(finding.playbook) or share_nothing(),
             through=finding.through,
             subject=share_equal(describe_subject(finding, report.findings)),
+            impact=max((impact for impact in impacts if impact is not None), default=None),
+            occurrence=_read_occurrence(finding),
         )
+
+
+def _read_occurrence(finding: Finding) -> Occurrence | None:
+    if finding.period is None:
+        return None
+    count = finding.evidence.get("count")
+    return Occurrence(start=finding.period.start, end=finding.period.end, count=count if isinstance(count, int) else 1)
 
 
 def _observe_unknown_checks(report: HostReport) -> Iterable[ObservedFault]:
@@ -222,30 +261,147 @@ PRESENT_STAGES = frozenset({FaultStage.OPEN, FaultStage.GOING})
 def update_seen_fault(fault: Fault | None, host: str, sight: ObservedFault, at: datetime, tuning: FaultTuning) -> Fault:
     if fault is not None and fault.stage is FaultStage.LEFT:  # a different machine may have this name now
         return update_seen_fault(None, host, sight, at, tuning).model_copy(update={"told": fault.told})
+    if sight.occurrence is not None:
+        return _update_from_event(fault, host, sight, sight.occurrence, at, tuning)
+    after = _update_from_state(fault, host, sight, at, tuning)
+    if after.severity is sight.severity:
+        held = 0 if sight.severity is Severity.INFO else hold.hold_after_sighting(fault, sight.impact, at)
+        after = after.model_copy(update={"hold": held, "peak": at})
+    if _is_open_problem(after) and sight.severity is not Severity.INFO:
+        after = _note_names(_note_continuity(fault, after, sight, at), at, tuning)
+    return after
+
+
+def _describe_sight(host: str, sight: ObservedFault) -> dict[str, object]:
+    return {
+        "host": host, "fingerprint": sight.fingerprint,  # use the new strings, or a fleet would hold two copies of each
+        "id": sight.id, "playbook": sight.playbook, "title": sight.title, "summary": sight.summary,
+        "harm": sight.harm, "relief": sight.relief, "short": sight.short, "under": sight.under,
+        "params": sight.params, "through": sight.through, "subject": sight.subject, "expected": False,
+    }  # fmt: skip
+
+
+def _create_fault(host: str, sight: ObservedFault, stage: FaultStage, at: datetime) -> Fault:
+    new = {"severity": sight.severity, "stage": stage, "first": at, "since": at, "last": at, "times": 0}
+    return Fault.model_validate(_describe_sight(host, sight) | new)
+
+
+def _update_from_state(
+    fault: Fault | None, host: str, sight: ObservedFault, at: datetime, tuning: FaultTuning
+) -> Fault:
     step = TRANSITIONS[fault.stage if fault else None, True]
     streak = 1 if fault is None or step.afresh else fault.streak + 1
     stage = step.then if streak >= _required_observations(sight, tuning) else step.meanwhile
-    fresh: dict[str, object] = {
-        "host": host, "fingerprint": sight.fingerprint,  # use the new strings, or a fleet would hold two copies of each
-        "id": sight.id, "playbook": sight.playbook, "title": sight.title, "summary": sight.summary, "last": at,
-        "harm": sight.harm, "relief": sight.relief, "short": sight.short, "under": sight.under,
-        "params": sight.params, "through": sight.through, "stage": stage, "streak": streak,
-        "subject": sight.subject, "expected": False,
-    }  # fmt: skip
+    fresh = _describe_sight(host, sight) | {"last": at, "stage": stage, "streak": streak}
     if fault is None:
-        new = {"severity": sight.severity, "first": at, "since": at, "times": 0}
-        fault = Fault.model_validate({**new, **fresh, "stage": FaultStage.SEEN})
+        fault = _create_fault(host, sight, FaultStage.SEEN, at)
     elif fault.stage is FaultStage.RESOLVED:
-        fresh |= {"since": at, "severity": sight.severity, "shifting": 0}
+        fresh |= {"since": at, "names": (), "unconfirmed_names": (), "recurring": False}
     opened = stage in PRESENT_STAGES and fault.stage not in PRESENT_STAGES
     shifted = False
-    if fault.stage is FaultStage.SEEN:
-        fresh |= {"severity": sight.severity, "shifting": 0}
-    elif fault.stage in PRESENT_STAGES:
-        shifting, shifted = _check_severity_change(fault, sight, tuning)
+    if fault.stage in PRESENT_STAGES:
+        shifting, shifted = _check_severity_change(fault, sight, at, tuning)
         fresh |= {"shifting": shifting, "severity": sight.severity if shifted else fault.severity}
+    else:
+        fresh |= {"severity": sight.severity, "shifting": 0}
     fault = fault.model_copy(update={**fresh, "times": fault.times + opened})
     return _record_changes(fault, at, tuning, changed=opened, shifted=shifted)
+
+
+def _note_continuity(before: Fault | None, fault: Fault, sight: ObservedFault, at: datetime) -> Fault:
+    """Record that an open fault is in progress. That is an update if it was known only from its events."""
+    fault = fault.model_copy(update={"live": at})
+    if before is None or fault.event is None:
+        return fault
+    if before.recurring and before.stage in PRESENT_STAGES:
+        continuous = fault.streak >= CONTINUOUS_AFTER and not hold.is_faint(sight.impact)
+        return fault.model_copy(update={"recurring": False, "revised": _revise(fault, at)}) if continuous else fault
+    if _is_open_problem(before) and before.live is not None and before.live >= before.since:
+        return fault
+    if hold.is_faint(sight.impact) and events.continues_episode(before, Occurrence(start=at, end=at), sight.severity):
+        return fault.model_copy(update={"recurring": True})  # the same trickle, which this time fell within the sample
+    return fault.model_copy(update={"revised": _revise(fault, at)})
+
+
+def _note_names(fault: Fault, at: datetime, tuning: FaultTuning) -> Fault:
+    """Record a process or destination that an open fault did not have. It is confirmed like a new fault."""
+    for name in list_names(fault.subject):
+        if name in fault.names or len(fault.names) >= MAX_NAMES:
+            continue
+        kind = name.partition(" ")[0]
+        is_first = not any(known.startswith(f"{kind} ") for known in fault.names)
+        if is_first:
+            update: dict[str, object] = {"names": share_equal((*fault.names, name))}
+        elif fault.unconfirmed_names.count(name) + 1 >= tuning.open_after:
+            update = {"names": (*fault.names, name), "revised": _revise(fault, at)}
+        else:
+            update = {"unconfirmed_names": (*fault.unconfirmed_names, name)[-MAX_NAMES:]}
+        fault = fault.model_copy(update=update)
+    return fault
+
+
+def _revise(fault: Fault, at: datetime) -> datetime:
+    """A time later than the previous revision, even if the clock was set back in between."""
+    return max(at, fault.revised + timedelta(microseconds=1)) if fault.revised else at
+
+
+def _is_open_problem(fault: Fault) -> bool:
+    return fault.stage in PRESENT_STAGES and fault.severity is not Severity.INFO
+
+
+def _update_from_event(  # noqa: PLR0917
+    fault: Fault | None, host: str, sight: ObservedFault, found: Occurrence, at: datetime, tuning: FaultTuning
+) -> Fault:
+    fault = fault or _create_fault(host, sight, FaultStage.RESOLVED, found.start)
+    known = events.list_occurrences(fault)
+    occurrence = events.find_unseen_part(known, found)
+    if occurrence is None:
+        # Either a recurring problem that another sweep has just confirmed, or nothing is happening now.
+        return fault if fault.recurring and fault.stage in PRESENT_STAGES else _clear_fault(fault, at, at, tuning)
+    ends_outage = events.ends_outage(fault, found)
+    # A fault with a hold stays open through its events. Any other outage is over once only its trace is left.
+    stays_open = _is_open_problem(fault) and (bool(fault.hold) or not ends_outage)
+    same_episode = not ends_outage and events.continues_episode(fault, occurrence, sight.severity)
+    revised = None if stays_open or same_episode else _revise(fault, at)
+    event = FaultEvent(
+        occurrences=(*known, occurrence)[-events.MAX_OCCURRENCES :],
+        severity=sight.severity,
+        summary=sight.summary,
+        harm=sight.harm,
+        short=sight.short,
+        outage=fault.since if ends_outage else None,
+        revised=revised or (fault.event.revised if fault.event else None),
+    )
+    last = max(fault.last, occurrence.start)  # not its end, because it may predate a fix within its period
+    fault = fault.model_copy(update={"event": event, "revised": revised or fault.revised, "last": last})
+    if stays_open or (events.keeps_returning(event.occurrences) and not ends_outage):
+        return _keep_open_by_event(fault, host, sight, at, tuning)
+    fault = _clear_fault(fault, at, at, tuning)
+    if ends_outage or fault.stage is not FaultStage.RESOLVED:
+        return fault
+    since = fault.since if same_episode else occurrence.start
+    return fault.model_copy(update=_describe_sight(host, sight) | {"severity": sight.severity, "since": since})
+
+
+def _keep_open_by_event(fault: Fault, host: str, sight: ObservedFault, at: datetime, tuning: FaultTuning) -> Fault:
+    """Open a fault whose event keeps returning, or keep it open. Its newest event is already recorded."""
+    was_open = _is_open_problem(fault)
+    recent = events.list_occurrences(fault)[-events.RECURRING_AFTER :]
+    gaps = [(later.start - earlier.end).total_seconds() for earlier, later in pairwise(recent)]
+    longest_gap = max((gap for gap in gaps if gap <= hold.LONGEST_HOLD), default=0.0)
+    fresh: dict[str, object] = {
+        "stage": FaultStage.OPEN,
+        "streak": 0,  # it counts only sightings in progress
+        "shifting": 0,
+        "peak": at,
+        "hold": hold.extend_hold(fault.hold if was_open else 0, longest_gap),
+        "severity": min(fault.severity, sight.severity, key=SEVERITY_RANK.__getitem__) if was_open else sight.severity,
+    }
+    if not was_open:
+        fresh |= {"recurring": True, "since": recent[0].start, "times": fault.times + 1}
+    if fault.recurring or not was_open:
+        fresh |= _describe_sight(host, sight)
+    return _record_changes(fault.model_copy(update=fresh), at, tuning, changed=fault.stage not in PRESENT_STAGES)
 
 
 def update_absent_fault(fault: Fault, at: datetime, tuning: FaultTuning) -> Fault:
@@ -253,7 +409,9 @@ def update_absent_fault(fault: Fault, at: datetime, tuning: FaultTuning) -> Faul
         return fault.model_copy(update={"stage": FaultStage.RESOLVED, "streak": 1, "changes": (at,)})
     step = TRANSITIONS[fault.stage, False]
     streak = 1 if step.afresh else fault.streak + 1
-    stage = step.then if streak >= tuning.resolve_after else step.meanwhile
+    # A setting is read, not sampled, and must be resolved before it can change to the same value again.
+    needed = 1 if fault.id == SETTING_CHANGED else tuning.resolve_after
+    stage = step.then if streak >= needed and not hold.is_held(fault, streak, at) else step.meanwhile
     closed = stage is FaultStage.RESOLVED and fault.stage in PRESENT_STAGES
     return _record_changes(fault.model_copy(update={"stage": stage, "streak": streak}), at, tuning, changed=closed)
 
@@ -270,12 +428,18 @@ def _required_observations(observed: ObservedFault, tuning: FaultTuning) -> int:
     return max(tuning.open_after, UNKNOWN_AFTER) if observed.id == CHECKS_UNKNOWN else tuning.open_after
 
 
-def _check_severity_change(fault: Fault, observed: ObservedFault, tuning: FaultTuning) -> tuple[int, bool]:
+def _check_severity_change(
+    fault: Fault, observed: ObservedFault, at: datetime, tuning: FaultTuning
+) -> tuple[int, bool]:
     if observed.severity is fault.severity:
         return 0, False
     worse = SEVERITY_RANK[observed.severity] < SEVERITY_RANK[fault.severity]
-    enough = fault.shifting + 1 >= (tuning.open_after if worse else tuning.resolve_after)
-    return (0 if enough else fault.shifting + 1), enough
+    shifting = fault.shifting + 1
+    if worse:
+        enough = shifting >= tuning.open_after
+    else:
+        enough = shifting >= tuning.resolve_after and not hold.is_held(fault, shifting, at)
+    return (0 if enough else shifting), enough
 
 
 def _record_changes(fault: Fault, at: datetime, tuning: FaultTuning, *, changed: bool, shifted: bool = False) -> Fault:
@@ -299,14 +463,18 @@ def update_faults(
     for look_ in looks:
         here = by_host.setdefault(look_.host, {})
         for fingerprint in look_.gone & here.keys():
-            cleared = here[fingerprint].model_copy(update={"cleared": look_.begun or at})
-            here[fingerprint] = update_absent_fault(cleared, at, tuning)
+            here[fingerprint] = _clear_fault(here[fingerprint], look_.begun or at, at, tuning)
         for fingerprint, observed in look_.sights.items():
             known_as = here.get(fingerprint)
-            here[fingerprint] = update_seen_fault(
-                known_as, look_.host, _keep_known_cause(known_as, observed, look_, here), at, tuning
-            )
+            sight = _keep_known_cause(known_as, observed, look_, here)
+            here[fingerprint] = update_seen_fault(known_as, look_.host, sight, at, tuning)
     return tuple(fault for here in by_host.values() for fault in here.values())
+
+
+def _clear_fault(fault: Fault, begun: datetime, at: datetime, tuning: FaultTuning) -> Fault:
+    """Update a fault that a run did not find. That proves nothing yet about a fault with a hold."""
+    absent = update_absent_fault(fault, at, tuning)
+    return absent if absent.stage is FaultStage.GOING and absent.hold else absent.model_copy(update={"cleared": begun})
 
 
 def _keep_known_cause(

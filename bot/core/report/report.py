@@ -229,7 +229,7 @@ class HostReport(FrozenModel):
     settings: Annotated[Mapping[str, str], SHARED] = Field(default_factory=share_nothing, exclude=True)
     """Kernel settings by `netns-label key`, to find drift and to compare hosts of a group. Not part of the document."""
     unclear: tuple[str, ...] = Field(default=(), exclude=True)
-    """Fingerprints of findings that the host's peers leave undecided. They are not reported, but stay open."""
+    """Fingerprints of findings that peers or one sample leave undecided. They are not reported, but stay open."""
     not_root: str = ""
     """Why the host was read without root, and how to allow it; empty if it was read as root."""
     failure: HostFailure | None = None

@@ -54,6 +54,13 @@ class VerdictCause(FrozenModel):
     by_hand: tuple[ManualStep, ...] = ()
     news: str = ""
     """In a sweep, the kind of update: "New", "Worse"."""
+    symptoms: tuple[str, ...] = ()
+    """In a sweep, the impact of its symptoms."""
+    known: bool = False
+    """In a sweep, whether it has no update and is listed only because it is still open."""
+    in_progress: bool = True
+    """False for an event, or a problem that comes and goes. A later run that does not find it proves nothing."""
+    is_event: bool = False
 
     @property
     def hosts(self) -> tuple[str, ...]:
@@ -140,12 +147,17 @@ def build_verdict(report: Report) -> Verdict:
     )
 
 
-_NUMBER = re.compile(r"\d[\d.,]*")
+_FIGURE = re.compile(r"(?<![\w.:\[/-])(?<!port )\d+(?:,\d{3})*(?:\.\d+)?(?![\w:]|[.,]\d)")
+"""A number that is not part of a name, an address or a port."""
+
+
+def strip_figures(harm: str) -> str:
+    return _FIGURE.sub("#", harm)
 
 
 def name_harm(cause: VerdictCause) -> tuple[str, str]:
     """Identify an impact regardless of its figures: 500 drops/s is the same impact as 600."""
-    return cause.id, _NUMBER.sub("#", cause.harm)
+    return cause.id, strip_figures(cause.harm)
 
 
 def join_causes(told: Sequence[VerdictCause], found: Sequence[VerdictCause]) -> tuple[VerdictCause, ...]:
@@ -182,7 +194,7 @@ def find_absent(places: Sequence[tuple[str, Place]], report: Report) -> frozense
 def _is_absent(ident: str, mark: str, host: HostReport) -> bool:
     found: tuple[Finding | AcceptedFinding, ...] = (*host.findings, *host.expected)
     same = [finding for finding in found if finding.id == ident]
-    undecided = any(part.id == ident for part in host.undecided)
+    undecided = mark in host.unclear or any(part.id == ident for part in host.undecided)
     return (
         not undecided and (bool(same) or ident in host.healthy) and all(finding.fingerprint != mark for finding in same)
     )

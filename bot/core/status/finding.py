@@ -76,7 +76,9 @@ def _find_cleared(fault: Fault | None) -> datetime | None:
     """When a reading last proved the fault absent. Earlier releases did not store that time."""
     if fault and fault.cleared:
         return _floor(fault.cleared)
-    return _floor(fault.last) if fault and fault.stage in (FaultStage.GOING, FaultStage.RESOLVED) else None
+    if fault is None or (fault.stage is FaultStage.GOING and fault.hold):
+        return None
+    return _floor(fault.last) if fault.stage in (FaultStage.GOING, FaultStage.RESOLVED) else None
 
 
 def _floor(moment: datetime) -> datetime:

@@ -18,8 +18,10 @@ def mark_notified(faults: Iterable[Fault], said: Iterable[FaultNotification], ch
 
 
 def mark_answered(faults: Iterable[Fault], channel: str, at: datetime) -> tuple[Fault, ...]:
+    """Record that the causes which a run found at `at` were shown in a channel."""
     return tuple(
-        mark_shown([fault], channel, at)[0] if fault.last == at and not fault.under else fault for fault in faults
+        mark_shown([fault], channel, at)[0] if at in (fault.last, fault.revised) and not fault.under else fault
+        for fault in faults
     )
 
 
@@ -88,9 +90,11 @@ def _unknown_fault_key(host: str, part: UnknownHosts) -> tuple[str, str]:
     return (host, unreadable_host_fingerprint(host) if part.whole else unknown_checks_fingerprint(host, part.reason))
 
 
-def make_notification(fault: Fault, channel: str, at: datetime, run: str) -> FaultNotification:
+def make_notification(
+    fault: Fault, channel: str, at: datetime, run: str, *, event: bool = False, folded: bool = False
+) -> FaultNotification:
     was = fault.told.get(channel)
-    said = _notified_by_digest(fault, channel, at, run)
+    said = _notified_by_digest(fault, channel, at, run).model_copy(update={"event": event, "folded": folded})
     before = was.at if was else None
     return FaultNotification(host=fault.host, fingerprint=fault.fingerprint, told=said, before=before, was=was)
 
@@ -99,17 +103,28 @@ def _notified_by_digest(fault: Fault, channel: str, at: datetime, run: str) -> N
     """The notification that a digest makes. A flapping fault is recorded as open, whatever its current stage."""
     stage = fault.stage if fault.stage in ENDED_STAGES and not fault.flapping else FaultStage.OPEN
     return Notified(
-        stage=stage, severity=fault.severity, at=_notification_time(fault, channel, at), flapping=fault.flapping, by=run
+        stage=stage,
+        severity=fault.severity,
+        at=_notification_time(fault, channel, at),
+        flapping=fault.flapping,
+        by=run,
+        revised=fault.revised,
     )
 
 
 def _notified_by_report(fault: Fault, channel: str, at: datetime) -> Notified:
-    """The notification that a report makes: the fault is open. A report does not say whether a fault is flapping."""
+    """The notification that a report makes: the fault is open, unless it is an event. It says nothing of flapping."""
     before = fault.told.get(channel)
-    flapping = before is not None and before.stage not in ENDED_STAGES and before.flapping
-    return Notified(
-        stage=FaultStage.OPEN, severity=fault.severity, at=_notification_time(fault, channel, at), flapping=flapping
-    )
+    shown = _notification_time(fault, channel, at)
+    open_before = before if before is not None and before.stage not in ENDED_STAGES else None
+    is_over = fault.stage in (FaultStage.GOING, FaultStage.RESOLVED)
+    if fault.event is not None and is_over:  # the report showed only its event
+        event = Notified(
+            stage=FaultStage.RESOLVED, severity=fault.event.severity, at=shown, revised=fault.revised, event=True
+        )
+        return open_before or event
+    flapping = open_before is not None and open_before.flapping
+    return Notified(stage=FaultStage.OPEN, severity=fault.severity, at=shown, flapping=flapping, revised=fault.revised)
 
 
 def _notification_time(fault: Fault, channel: str, at: datetime) -> datetime:

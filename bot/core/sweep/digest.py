@@ -10,12 +10,12 @@ from pydantic import Field
 from bot.core.faults.fault import Notified
 from bot.core.frozen_model import FrozenModel
 from bot.core.lean_model import SHARED
-from bot.core.report.report import Severity, Status
+from bot.core.report.report import Period, Severity, Status
 from bot.core.trends.outlook import MovedMeasure
 
 
 class NewsKind(StrEnum):
-    """The kind of update. Digests list items in this order."""
+    """The kind of update. Digests list problems of the same severity in this order, and those that ended last."""
 
     NEW = "new"
     REOPENED = "reopened"
@@ -24,6 +24,8 @@ class NewsKind(StrEnum):
     SETTLED = "settled"
     """No longer flapping but still open. If it is gone, it is RESOLVED."""
     FORECAST = "forecast"
+    EVENT = "event"
+    """Something that happened between two visits, and is over."""
     REMIND = "remind"
     BETTER = "better"
     RESOLVED = "resolved"
@@ -43,10 +45,23 @@ class AffectedHost(FrozenModel):
     """The impact, without the host: "shop is dropping about 500 connections/s"."""
     relief: str = ""
     short: str = ""
+    period: Period | None = Field(default=None, exclude_if=lambda period: period is None)
+    """For an event, or a problem that consists of events: when the latest one happened."""
+    times: int = Field(default=0, exclude_if=lambda times: not times)
+    """How many such events there were."""
+    last_seen: datetime | None = Field(default=None, exclude_if=lambda last: last is None)
+    """Set if the problem is still open although this run did not see it."""
+
+
+class Symptom(FrozenModel):
+    """The impact of a symptom, and those hosts of its cause that have it."""
+
+    harm: str
+    hosts: tuple[str, ...]
 
 
 class DigestItem(FrozenModel):
-    """One cause with all hosts that have it, such as "14 hosts: rp_filter strict"."""
+    """One cause and subject with all hosts that have it, such as "14 hosts: rp_filter strict"."""
 
     news: NewsKind
     id: str
@@ -55,9 +70,13 @@ class DigestItem(FrozenModel):
     severity: Severity
     places: tuple[AffectedHost, ...]
     explains: tuple[str, ...] = ()
-    """Ids of the symptoms that this cause explains; they get no item of their own."""
+    """Ids of the symptoms that this cause explains; only those with another destination or process also get an item."""
     canaries: tuple[str, ...] = ()
     """The hosts for which changes are proposed first. Empty: for all hosts where the cause can be fixed."""
+    symptoms: tuple[Symptom, ...] = ()
+    """The symptoms that are listed under it, worst first."""
+    folded: bool = Field(default=False, exclude_if=lambda folded: not folded)
+    """Whether it is among the `symptoms` of another item, so that messages give it no line of its own."""
 
 
 class OpenCause(FrozenModel):
@@ -72,6 +91,8 @@ class OpenCause(FrozenModel):
     flapping: bool = False
     harm: str = ""
     """The impact, if it is the same on all hosts."""
+    places: tuple[AffectedHost, ...] = ()
+    symptoms: tuple[Symptom, ...] = ()
 
 
 class UnknownHosts(FrozenModel):

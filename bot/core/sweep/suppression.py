@@ -9,7 +9,9 @@ from bot.core.sweep.digest import NewsKind
 from bot.core.sweep.digest_input import DigestInput
 
 RATE_CAP = "rate cap"
-URGENT_NEWS = frozenset({NewsKind.NEW, NewsKind.REOPENED, NewsKind.WORSE, NewsKind.FLAPPING, NewsKind.FORECAST})
+URGENT_NEWS = frozenset(
+    {NewsKind.NEW, NewsKind.REOPENED, NewsKind.WORSE, NewsKind.FLAPPING, NewsKind.FORECAST, NewsKind.EVENT}
+)
 """Updates that the rate cap never suppresses if the fault is critical."""
 DEFERRABLE_NEWS = frozenset({NewsKind.RESOLVED, NewsKind.BETTER, NewsKind.SETTLED, NewsKind.LEFT})
 """Updates that wait until quiet hours are over, even if the fault is critical."""

@@ -4,11 +4,12 @@ from collections.abc import Mapping
 from typing import Any
 
 from bot.core.diagnosis.checks import clean_values
+from bot.core.faults.fault import SETTING_CHANGED
 from bot.core.report.fingerprint import compute_fingerprint
 from bot.core.report.report import Finding, Severity
 from bot.core.text import sanitize_text
 
-LIMIT, CHANGED = "limit-forecast", "setting-changed"
+LIMIT, CHANGED = "limit-forecast", SETTING_CHANGED
 OUTLIER, DIFFERS = "outlier", "setting-differs"
 TREND_FINDING_IDS = (LIMIT, CHANGED, OUTLIER, DIFFERS)
 PLAYBOOK_NAMES: Mapping[str, str] = {CHANGED: "trends", DIFFERS: "fleet"}

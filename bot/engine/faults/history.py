@@ -114,14 +114,17 @@ class FaultHistory:
         async with self.take_turn():
             at = self.clock.now()
             seen = {
-                (host.host, sight.fingerprint)
+                (host.host, sight.fingerprint): sight
                 for host in report.hosts
                 for sight in observe_faults(host, CheckedScope({}), ()).sights.values()
                 if not sight.under
             }
             known = await self.known([host.host for host in report.hosts], at)
             there = [
-                fault for fault in known if fault.stage not in ENDED_STAGES and (fault.host, fault.fingerprint) in seen
+                fault
+                for fault in known
+                if (sight := seen.get((fault.host, fault.fingerprint)))
+                and (fault.stage not in ENDED_STAGES or (sight.occurrence and fault.event))
             ]
             await self.history.put_faults(mark_shown(there, channel, at))
 

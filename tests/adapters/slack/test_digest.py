@@ -11,16 +11,19 @@ from bot.adapters.slack.views import digest as words
 from bot.adapters.slack.views import sweeps as plans
 from bot.adapters.slack.views.blocks import Message
 from bot.adapters.slack.views.forms import silence as hush
+from bot.adapters.slack.views.next_step import Since
+from bot.adapters.slack.views.verdict import verdict_message
 from bot.blockkit import find_violations
 from bot.core.faults.silence import Silence
 from bot.core.report.report import ManualStep, Severity, Status
-from bot.core.sweep.digest import Digest, NewsKind, Suppressed, UnknownHosts
+from bot.core.sweep.digest import Digest, NewsKind, Suppressed, Symptom, UnknownHosts
 from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import Pause
 from bot.engine.ports.desks import SweepList, SweepStatus
 from tests import phrases
 from tests.adapters.slack.fake_slack import NOW, SWEEP, digest, finding, host, item, place, report, sick, still
 from tests.adapters.slack.rendered import digest_messages
+from tests.core.sweep.channel import default_fleet, host_report
 from tests.fakes.hostile_text import NAUGHTY, join_runs, markup_left
 from tests.fakes.notifications import notification_faults
 
@@ -126,6 +129,45 @@ def test_good_news_does_not_hide_what_is_still_open() -> None:
     assert said(message).count("their tunnels break") == 1
 
 
+def test_the_worst_open_problem_leads_with_its_symptoms_and_the_notification_has_the_update() -> None:
+    symptoms = (Symptom(harm="clients are waiting", hosts=("node-3",)),)
+    known = still("node-3", severity=Severity.CRITICAL, places=(place(),), symptoms=symptoms)
+    new = item(severity=Severity.WARNING, places=(place("node-4", harm="DNS lookups are slow"),))
+    (message,) = digest_messages(SWEEP, digest(items=(new,), open=(known,)), KEY)
+    places = [said(message).index(part) for part in ("nginx is dropping", "clients are waiting", "DNS lookups")]
+    assert places == sorted(places)
+    assert message.text.startswith("node-4: DNS lookups are slow. Still open: node-3: nginx is dropping")
+
+
+def test_an_unreadable_host_is_announced_although_a_known_problem_leads() -> None:
+    (message,) = digest_messages(SWEEP, digest(blind=FULL.blind[:1], open=(still(places=(place(),)),)), KEY)
+    assert message.text.startswith("node-9: could not be checked.")
+    assert "no route to host" in said(message)
+
+
+def test_each_line_has_the_manual_steps_of_its_own_destination() -> None:
+    hosts = {"node-3": "10.0.0.8", "node-4": "10.0.0.9"}
+    found = [
+        host(name, Status.CRITICAL, findings=(finding(fingerprint=f"f-{name}", by_hand=(ManualStep(say=to),)),))
+        for name, to in hosts.items()
+    ]
+    items = tuple(item(places=(place(name, harm=f"{to} is failing"),)) for name, to in hosts.items())
+    verdict, _ = words.digest_verdict(SWEEP, digest(items=items), report(*found))
+    assert [[step.say for step in cause.by_hand] for cause in verdict.causes] == [["10.0.0.8"], ["10.0.0.9"]]
+
+
+def test_the_message_of_an_event_counts_the_later_ones_and_never_says_resolved() -> None:
+    fleet = default_fleet()
+    digests = [fleet.sees(host_report("n1", fleet.since_last_sweep("n1"))) for _ in range(3)]
+    verdict, _ = words.digest_verdict(SWEEP, digests[0])
+    for _ in range(8):
+        fleet.sees(host_report("n1"))
+    faults = {(fault.host, fault.fingerprint): fault for fault in fleet.faults}
+    visit = digests[0].due - timedelta(seconds=6)
+    text = said(verdict_message(verdict, (), Since(faults=faults, found={"n1": visit})))
+    assert "Past event, warning. Dropped 600. It has happened 2 more times since." in text
+
+
 QUIET = {
     "all well": (digest(quiet=True, hosts={Status.OK: 200}), "Sweep nightly: 200 of 200 hosts healthy, nothing new."),
     "open": (digest(quiet=True, open=(still(),)), "Still open for 3 d: node-5, node-6, Reverse path filter is strict."),
@@ -214,7 +256,10 @@ def test_nothing_that_a_host_prints_becomes_markup_in_a_digest(text: str) -> Non
             )
             for news in NewsKind
         ),
-        open=(still(text, title=text),),
+        open=(
+            still(text, title=text),
+            still(text, places=(place(text, harm=text),), symptoms=(Symptom(harm=text, hosts=(text, "other")),)),
+        ),
         blind=(UnknownHosts(reason=text, hosts=(text,), whole=True),),
         held=(Suppressed(why=text, count=1, worst=Severity.INFO),),
         missed=(text,),

@@ -13,6 +13,7 @@ from bot.core.change.approval import Effect
 from bot.core.people import Actor, Standing
 from bot.core.report.report import Severity
 from bot.core.report.request import RunProgress
+from bot.core.sweep.digest import NewsKind
 from bot.core.sweep.sweep import QuietMode
 from bot.core.timeline.events import EventKind, TimelineEvent
 from bot.core.timeline.timeline import Timeline
@@ -26,6 +27,7 @@ from tests.adapters.slack.fake_slack import (
     digest,
     host,
     item,
+    place,
     report,
     sick,
     still,
@@ -325,6 +327,36 @@ async def test_what_was_resolved_by_a_change_is_told_in_the_digest(bot: Bot) -> 
     await bot.desk.apply("c0sweep00", standing, DONE, Effect.RESOLVED)
     bot.front._cards.wake.set()
     await bot.slack.until(lambda: "node-3: fixed. nginx accepts every connection again" in shown(bot)[0])
+
+
+async def test_a_line_that_was_only_still_open_is_updated_when_a_fix_resolves_it(bot: Bot) -> None:
+    known = still("node-3", severity=Severity.CRITICAL, places=(place(),))
+    new = item(severity=Severity.WARNING, places=(place("node-4", harm="DNS lookups are slow"),))
+    assert await told(bot, digest=digest(run="r8", items=(new,), open=(known,)), report=None)
+    assert "node-3: nginx is dropping about 40 connections/s Still open for 3 d, critical" in shown(bot)[0]
+    await bot.desk.propose("carol", "r1", id="c0sweep00", fingerprint="f-node-3")
+    await RunThread("C0NETOPS", bot.slack.messages("#netops")[0].ts).keep(bot.journal, "r1")
+    card = await bot.card("c0sweep00")
+    await bot.slack.click("bob", "#netops", card.ts, "change.approve")
+    await bot.approved_card("c0sweep00")
+    standing = Standing(Actor("slack", f"{bot.slack.team_id}:U0BOB", "bob"))
+    await bot.desk.apply("c0sweep00", standing, DONE, Effect.RESOLVED)
+    bot.front._cards.wake.set()
+    await bot.slack.until(lambda: "Fixed node-3: nginx accepts every connection again" in shown(bot)[0])
+    assert "is dropping" not in shown(bot)[0]
+
+
+@pytest.mark.parametrize("news", [NewsKind.EVENT, NewsKind.NEW])
+async def test_a_sweep_that_misses_an_event_or_a_fault_that_it_keeps_open_does_not_call_it_resolved(
+    bot: Bot, news: NewsKind
+) -> None:
+    missed = place(fingerprint="accept-queue-overflow", last_seen=NINE)
+    assert await told(bot, digest=digest(items=(item(news, places=(missed.model_copy(update={"last_seen": None}),)),)))
+    before = shown(bot)[0]
+    later = digest(quiet=True, run="r8", open=(still("node-3", places=(missed,)),) if news is NewsKind.NEW else ())
+    calm = report(host(healthy=("accept-queue-overflow",)), run="r8")
+    assert await herald(bot).tell(SWEEP, f"{KEY}:later", later, report=calm, pictures=())
+    assert shown(bot)[0] == before
 
 
 # --- orders ----------------------------------------------------------------------------------------------------------

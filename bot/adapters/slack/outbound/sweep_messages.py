@@ -48,6 +48,15 @@ Hosts are checked even if Slack is down. Anything not posted in time is posted l
 T = TypeVar("T")
 
 
+def _keep_open_faults(report: Report, digest: Digest) -> Report:
+    """Mark the faults that the sweep missed but keeps open, so that no earlier message calls them resolved."""
+    unseen: dict[str, list[str]] = {}
+    for place in (place for one in digest.open for place in one.places if place.last_seen):
+        unseen.setdefault(place.host, []).append(place.fingerprint)
+    hosts = [host.model_copy(update={"unclear": (*host.unclear, *unseen.get(host.host, ()))}) for host in report.hosts]
+    return report.model_copy(update={"hosts": tuple(hosts)})
+
+
 @dataclass
 class _MessageProgress:
     """A progress message: the time of its last edit, its runs, and whether it is final (`over`)."""
@@ -118,7 +127,7 @@ class SlackSweepMessages:
                 posted = await self._publish_digest(sweep, key, digest, report, pictures)
             if report is not None and not sweep.params:
                 with suppress(JournalDown):  # the digest is already posted
-                    await self.follower.verdicts.compare(report, posted)
+                    await self.follower.verdicts.compare(_keep_open_faults(report, digest), posted)
             await self.follower.release(digest.run)
             await self._finish_message(posted)
             return True

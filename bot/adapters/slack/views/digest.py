@@ -25,11 +25,12 @@ from bot.adapters.slack.views.expected import expected_button
 from bot.adapters.slack.views.next_step import Since
 from bot.adapters.slack.views.report import AGAIN_MAX, SHOW_EVIDENCE, ThreadContent, remedy_messages, run_button
 from bot.adapters.slack.views.status import SEVERITY_LABELS
-from bot.adapters.slack.views.verdict import name_hosts, name_sweep
+from bot.adapters.slack.views.verdict import STILL_OPEN, name_hosts, name_sweep
 from bot.core.change.approval import ChangeRecord
-from bot.core.report.report import SEVERITY_RANK, Report, Status
+from bot.core.report.order import symptoms_of
+from bot.core.report.report import SEVERITY_RANK, HostReport, Report, Status
 from bot.core.report.request import RunProgress
-from bot.core.report.verdict import Place, Unknown, Verdict, VerdictCause, build_verdict
+from bot.core.report.verdict import Unknown, Verdict, VerdictCause, build_verdict
 from bot.core.sweep.digest import Digest, DigestItem, NewsKind, OpenCause, UnknownHosts
 from bot.core.sweep.digest_text import (
     ENDED_OR_BETTER,
@@ -37,13 +38,16 @@ from bot.core.sweep.digest_text import (
     NEWS_LABELS,
     count_hosts,
     describe_canaries,
+    describe_timing,
     format_age,
     list_hosts,
+    list_symptoms,
 )
 from bot.core.sweep.schedule import next_due
 from bot.core.sweep.sweep import Sweep
 from bot.core.text import format_count, sanitize_text
 from bot.core.timestamps import format_timestamp
+from bot.core.trends.finding_kinds import CHANGED
 
 SILENCE_ACTION = "silence.open"
 """Action id of the button that opens the silence form. Its value is the digest's key."""
@@ -57,6 +61,7 @@ _NEWS = {
     NewsKind.FLAPPING: "Flapping",
     NewsKind.SETTLED: "No longer flapping, open",
     NewsKind.FORECAST: "Forecast",
+    NewsKind.EVENT: "Past event",
     NewsKind.REMIND: "Still open",
     NewsKind.BETTER: "Improved",
 }
@@ -91,18 +96,19 @@ def quiet_message(sweep: Sweep, digest: Digest) -> Message:
 def digest_verdict(
     sweep: Sweep, digest: Digest, report: Report | None = None, changes: Sequence[ChangeRecord] = ()
 ) -> tuple[Verdict, Since]:
-    """The digest's findings, worst first, and which of them are resolved. `changes` are the sweep's proposals."""
-    causes = build_verdict(report).causes if report else ()
-    found = {place: cause for cause in causes for place in cause.places}
-    items = [item for item in digest.items if item.news is not NewsKind.LEFT]
+    """The open problems, worst first, and the resolved ones. `changes` are the sweep's proposals."""
+    items = _list_shown_items(digest)
     fresh = [one for one in _sort_unknown(digest) if one.news]
+    hosts = {host.host: host for host in report.hosts} if report else {}
+    updates = [_add_remedies(_build_cause(item, digest), hosts) for item in items]
+    known = [_build_known_cause(one, digest) for one in _list_followed(digest)]
     verdict = Verdict(
-        heading="" if items or fresh else _calm_heading(sweep, digest),
+        heading="" if items or (fresh and not known) else _name_other_update(sweep, digest, fresh),
         sweep=sweep.name,
         hosts=sum(digest.hosts.values()),
         fine=digest.hosts.get(Status.OK, 0),
-        causes=tuple(_build_cause(item, found, digest) for item in sorted(items, key=_urgency)),
-        open=len(_sort_open(digest)),
+        causes=tuple(sorted([*updates, *known], key=lambda cause: SEVERITY_RANK[cause.severity])),
+        open=len(_sort_open(digest)) - len(known),
         started=report.started if report else format_timestamp(digest.due),
         unknown=tuple(Unknown(hosts=one.hosts, whole=one.whole, reason=one.reason) for one in fresh),
     )
@@ -117,8 +123,11 @@ def digest_footer(sweep: Sweep, digest: Digest, key: str, *, evidence: bool = Fa
     lines += [text_line(text_run(_describe_left(item), most=400)) for item in _left_items(digest)]
     blocks = [rich_text_block(*lines)] if lines else []
     still = _sort_open(digest)
+    unfollowed = [_open_line(one, digest) for one in still[:MAX_OPEN] if not one.places]
+    if len(still) > MAX_OPEN and not unfollowed:
+        blocks.append(rich_text_block(text_line(f"{len(still) - MAX_OPEN} more still open: see the file.")))
     sections = (
-        ("Still open", [_open_line(one, digest) for one in still[:MAX_OPEN]], len(still) - MAX_OPEN),
+        (STILL_OPEN, unfollowed, len(still) - MAX_OPEN),
         ("Unknown", list(_unknown_lines(digest)), len(digest.blind) - MAX_UNKNOWN),
     )
     for title, rows, left in sections:
@@ -150,8 +159,9 @@ def build_digest_thread(sweep: Sweep, digest: Digest, report: Report | None, pag
     messages: Sequence[Message] = ()
     if report is not None:
         causes = digest_verdict(sweep, digest, report)[0].causes
-        over = {item.id for item in digest.items if item.news in ENDED_OR_BETTER}
-        messages = tuple(remedy_messages(report, causes, [cause for cause in causes if cause.id in over]))
+        over = {place.fingerprint for item in digest.items if item.news in ENDED_OR_BETTER for place in item.places}
+        skipped = [cause for cause in causes if cause.known or any(mark in over for _, mark in cause.places)]
+        messages = tuple(remedy_messages(report, causes, skipped))
     if not is_digest_shortened(digest):
         return ThreadContent(tuple(messages))
     text = full_digest_text(sweep, digest) + (f"\n{full_report_text(report)}" if report is not None else "")
@@ -200,36 +210,79 @@ def full_digest_text(sweep: Sweep, digest: Digest) -> str:
             "",
             f"still open: {SEVERITY_LABELS[still.severity]} {still.id}, oldest since {format_timestamp(still.oldest)}",
         ]
-        lines.append(f"  {', '.join(still.hosts)}")
+        lines += [f"  {place.host}: {sanitize_text(place.summary, 2_000)}" for place in still.places]
+        lines += [] if still.places else [f"  {', '.join(still.hosts)}"]
     for unknown in digest.blind:
         lines += ["", f"? {sanitize_text(unknown.reason, 1_000)}", f"  {', '.join(unknown.hosts)}"]
     lines += [""] + [f"suppressed: {row}" for row in _suppressed_lines(digest)]
     return "\n".join(lines) + "\n"
 
 
-def _urgency(item: DigestItem) -> tuple[int, int]:
-    return SEVERITY_RANK[item.severity], list(NewsKind).index(item.news)
+def _list_shown_items(digest: Digest) -> list[DigestItem]:
+    items = [item for item in digest.items if item.news is not NewsKind.LEFT and not item.folded]
+    return sorted(items, key=lambda item: list(NewsKind).index(item.news))
 
 
-def _build_cause(item: DigestItem, found: Mapping[Place, VerdictCause], digest: Digest) -> VerdictCause:
-    """One cause with all its hosts. Fixes and manual steps come from the run's findings, if they are still stored."""
-    places = tuple((place.host, place.fingerprint) for place in item.places)
-    first = item.places[0] if item.places else None
-    told = found.get(places[0]) if places else None
+def _list_followed(digest: Digest) -> list[OpenCause]:
+    """The open problems whose lines follow their fixes. A digest that an earlier release stored has none."""
+    return [one for one in _sort_open(digest)[:MAX_OPEN] if one.places]
+
+
+def _build_cause(item: DigestItem, digest: Digest) -> VerdictCause:
     age = f" for {format_age(min(place.since for place in item.places), digest.due)}" if item.places else ""
+    label = _NEWS.get(item.news, "") + (age if item.news in _AGED else "")
+    if item.news in (NewsKind.NEW, NewsKind.REOPENED) and any(place.period for place in item.places):
+        label = "Keeps recurring"
+    is_over = item.news is NewsKind.RESOLVED
+    comes_and_goes = item.news in (NewsKind.EVENT, NewsKind.FLAPPING) or item.id == CHANGED
+    update = {"in_progress": is_over or not comes_and_goes, "is_event": item.news is NewsKind.EVENT}
+    return _describe_line(item, label, digest).model_copy(update=update)
+
+
+def _build_known_cause(one: OpenCause, digest: Digest) -> VerdictCause:
+    label = f"{STILL_OPEN} for {format_age(one.oldest, digest.due)}{', flapping' if one.flapping else ''}"
+    comes_and_goes = one.flapping or one.id == CHANGED or any(place.last_seen for place in one.places)
+    return _describe_line(one, label, digest).model_copy(update={"known": True, "in_progress": not comes_and_goes})
+
+
+def _describe_line(line: DigestItem | OpenCause, label: str, digest: Digest) -> VerdictCause:
+    first = line.places[0] if line.places else None
+    harm = (first.harm if first else "") or line.title or line.id
+    short = (first.short or first.summary) if first else ""
+    if line.id == CHANGED and short:  # its title does not name the setting
+        harm, short = short, ""
     return VerdictCause(
-        id=item.id,
-        severity=item.severity,
-        harm=(first.harm if first else "") or item.title or item.id,
+        id=line.id,
+        severity=line.severity,
+        harm=harm,
         relief=first.relief if first else "",
-        short=(first.short or first.summary) if first else "",
-        places=places,
-        alike=len({place.harm or place.summary for place in item.places}) <= 1,
-        fixes=told.fixes if told else (),
-        refused=told.refused if told else "",
-        by_hand=told.by_hand if told else (),
-        news=_NEWS.get(item.news, "") + (age if item.news in _AGED else ""),
+        short=short,
+        places=tuple((place.host, place.fingerprint) for place in line.places),
+        alike=len({place.harm or place.summary for place in line.places}) <= 1,
+        news=", ".join(filter(None, (label, describe_timing(line, digest.due)))) if label else "",
+        symptoms=list_symptoms(line),
     )
+
+
+def _add_remedies(cause: VerdictCause, hosts: Mapping[str, HostReport]) -> VerdictCause:
+    """Add the fixes and manual steps of this line's own findings, if the run's report is still stored."""
+    places, reduced = set(cause.places), []
+    for host in (hosts[name] for name in cause.hosts if name in hosts):
+        own = [finding for finding in host.findings if (host.host, finding.fingerprint) in places]
+        symptoms = [symptom for finding in own for symptom in symptoms_of(host, finding)]
+        reduced.append(host.model_copy(update={"findings": (*own, *symptoms)}))
+    found = build_verdict(Report(run="", started="", seconds=0, hosts=tuple(reduced))).causes
+    if not found:
+        return cause
+    return cause.model_copy(update={"fixes": found[0].fixes, "refused": found[0].refused, "by_hand": found[0].by_hand})
+
+
+def _name_other_update(sweep: Sweep, digest: Digest, fresh: Sequence[UnknownHosts]) -> str:
+    """The update of a digest that has no items."""
+    if not fresh:
+        return _calm_heading(sweep, digest)
+    what = "could not be checked" if fresh[0].whole else "some checks are incomplete"
+    return f"{name_hosts(fresh[0].hosts, MAX_HOST_NAMES)}: {what}"
 
 
 def _calm_heading(sweep: Sweep, digest: Digest) -> str:
@@ -271,7 +324,7 @@ def _sort_unknown(digest: Digest) -> list[UnknownHosts]:
 
 
 def _unknown_lines(digest: Digest) -> Iterator[Element]:
-    told = any(item.news is not NewsKind.LEFT for item in digest.items)
+    told = bool(_list_shown_items(digest) or _list_followed(digest))
     found: dict[tuple[object, ...], list[UnknownHosts]] = {}
     for one in _sort_unknown(digest):
         if told or not one.news:
@@ -300,9 +353,8 @@ def _describe_left(item: DigestItem) -> str:
 
 
 def _canary_lines(digest: Digest) -> Iterator[str]:
-    for item in digest.items:
-        if item.canaries:
-            yield f"{sanitize_text(item.title or item.id, 150)}: {describe_canaries(item)}."
+    limited = [item for item in digest.items if item.canaries]
+    yield from dict.fromkeys(f"{sanitize_text(one.title or one.id, 150)}: {describe_canaries(one)}." for one in limited)
 
 
 def _suppressed_lines(digest: Digest) -> list[str]:

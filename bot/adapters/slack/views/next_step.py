@@ -9,6 +9,7 @@ from bot.adapters.slack.views.blocks import end_sentence
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.policy import describe_quorum
 from bot.core.change.wording import describe_keeping, describe_result, describe_steps, label_steps
+from bot.core.faults.events import list_occurrences
 from bot.core.faults.fault import Fault
 from bot.core.report.verdict import OfferedFix, Place, VerdictCause
 from bot.core.status.finding import GONE, FindingState, FindingStatus, finding_status
@@ -55,6 +56,19 @@ class Since:
         found = self.found.get(place[0], EPOCH)
         absent = self.absent_at.get(place[1], found) if place in self.absent else None
         return finding_status(self.faults.get(place), self._fixes.get(place, ()), found=found, absent=absent)
+
+    def status_of(self, cause: VerdictCause, place: Place) -> FindingStatus:
+        """Only a fix ends a cause that was not in progress, because a reading without it is no change."""
+        status = self.status(place)
+        if cause.in_progress or status.state is FindingState.FIXED:
+            return status
+        unread = finding_status(None, self._fixes.get(place, ()), found=self.found.get(place[0], EPOCH))
+        return status if unread.state is FindingState.FIXED else unread  # it has recurred since the fix
+
+    def count_later_events(self, place: Place) -> int:
+        found = self.found.get(place[0])
+        later = [one for one in list_occurrences(self.faults.get(place)) if found and one.start >= found]
+        return len(later)
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,7 +132,7 @@ _MOST_URGENT = (FixStage.WAITS, *_WORDS)
 
 
 def find_next_step(cause: VerdictCause, since: Since) -> NextStep:
-    found = [since.status(place) for place in cause.places]
+    found = [since.status_of(cause, place) for place in cause.places]
     states, cured = {one.state for one in found}, sum(one.state in GONE for one in found)
     # one fix may address two causes, but it is stored only under the first
     shared = [follow_fix(fix.change, since.records, since.now) for fix in cause.fixes]
@@ -150,7 +164,7 @@ def find_next_step(cause: VerdictCause, since: Since) -> NextStep:
 
 
 def find_cured_places(cause: VerdictCause, since: Since) -> frozenset[Place]:
-    return frozenset(place for place in cause.places if since.status(place).state in GONE)
+    return frozenset(place for place in cause.places if since.status_of(cause, place).state in GONE)
 
 
 def _place_of(record: ChangeRecord) -> Place:

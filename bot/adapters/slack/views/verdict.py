@@ -35,6 +35,7 @@ SEVERITY_WORDS: Mapping[Severity, str] = {
     Severity.INFO: "Info",
 }
 MAX_STILL_OPEN = 3
+STILL_OPEN = "Still open"
 ACRONYMS = frozenset({"dns", "ipvs", "mtu", "udp", "vrrp"})
 NOTHING_SINCE = Since()
 
@@ -60,7 +61,7 @@ def _build_message(verdict: Verdict, footer: Sequence[Block], since: Since) -> M
     left = [one for one in verdict.still_open if since.status((one.host, one.fingerprint)).state not in GONE]
     footer = (*_still_open_blocks(left, several=verdict.hosts > 1), *footer)
     if hurting:
-        head, text, blocks = _open_blocks(verdict, hurting, cured, since.ended)
+        head, text, blocks = _open_blocks(verdict, hurting, cured, since)
     elif cured:
         head, text, blocks = _cured_blocks(cured, verdict.open + len(left))
     else:
@@ -81,22 +82,57 @@ _Told = tuple[VerdictCause, NextStep]
 
 
 def _open_blocks(
-    verdict: Verdict, hurting: Sequence[_Told], cured: Sequence[_Told], ended: str
+    verdict: Verdict, hurting: Sequence[_Told], cured: Sequence[_Told], since: Since
 ) -> tuple[str, str, list[Block]]:
     (cause, step), *others = hurting
-    own = verdict.heading if cause is verdict.causes[0] else ""
+    others.sort(key=lambda told: told[0].known)
+    ended = since.ended if cause.in_progress else ""
+    own = verdict.heading if cause is verdict.causes[0] and not cause.known else ""
     head = name_heading(cause, step.heading) if step.heading else own or name_heading(cause, cause.harm)
     head = ended or head
     below = len(verdict.causes) > 1 and not step.lead  # the same condition as in `remedy_messages`
-    blocks = [rich_text_block(*_why_lines(cause, past=bool(ended or step.heading)))]
+    why = _why_lines(cause, past=bool(ended or step.heading))
+    symptoms = [text_line("Symptoms:"), *_symptom_list(cause, indent=0)] if cause.symptoms else []
+    blocks = [rich_text_block(*why, *_repeat_lines(cause, since), *symptoms)]
     blocks += _remedy_blocks(cause, step, below=below)
     # a digest labels each cause with its update, while a diagnosis groups them by severity
-    for label, same in groupby(others, key=lambda told: "Also" if told[0].news else _label(told[0])):
+    for label, same in groupby(others, key=lambda told: _name_section(told[0])):
         blocks.append(_cause_list(label, list(same), verdict.hosts > 1))
     if cured:
         blocks.append(_cause_list("Fixed", cured, verdict.hosts > 1))
     more = [f"{format_count(len(others), 'more finding')}."] if others else []
+    if cause.known and (update := _name_first_update(others, cured) or verdict.heading):
+        return head, notification_text(f"{update}.", f"Still open: {head}."), blocks
     return head, notification_text(f"{head}.", step.brief, *more), blocks
+
+
+def _name_section(cause: VerdictCause) -> str:
+    if cause.known:
+        return STILL_OPEN
+    return "Also" if cause.news else _label(cause)
+
+
+def _name_first_update(others: Sequence[_Told], cured: Sequence[_Told]) -> str:
+    """What a digest's notification says if a known problem leads the message."""
+    for cause, _ in others:
+        if not cause.known:
+            return name_heading(cause, cause.harm)
+    for cause, _ in cured:
+        return name_heading(cause, cause.relief or f"resolved: {cause.harm}")
+    return ""
+
+
+def _repeat_lines(cause: VerdictCause, since: Since) -> Iterator[Element]:
+    """The events that have followed the one in a message, and that got no message of their own."""
+    again = max(map(since.count_later_events, cause.places), default=0) if cause.is_event else 0
+    if again:
+        yield text_line(text_run(f"It has happened {format_count(again, 'more time')} since."))
+
+
+def _symptom_list(cause: VerdictCause, *, indent: int) -> Iterator[Element]:
+    if cause.symptoms:
+        symptoms = bullet_list([text_line(text_run(symptom, most=300)) for symptom in cause.symptoms], indent)
+        yield symptoms
 
 
 def _merge_alike(told: Iterable[_Told]) -> list[_Told]:
@@ -196,18 +232,25 @@ def _remedy_blocks(cause: VerdictCause, step: NextStep, *, below: bool) -> Itera
 
 
 def _cause_list(title: str, told: Sequence[_Told], several: bool) -> Block:
+    lists: list[Element] = []
     lines = []
     for cause, step in told[:MAX_CAUSES]:
         said = cause.relief or cause.harm if step.cured else cause.harm
-        brief = "" if step.cured else f" {_label(cause)}." if cause.news else ""
+        if cause.is_event and cause.short and len(cause.hosts) == 1 and not step.cured:
+            said = cause.short.rstrip(".")  # only this says when it happened
+        brief = "" if step.cured else f" {_end_sentence(_label(cause).removeprefix(title))}" if cause.news else ""
         brief += f" {step.brief}" if step.brief and not step.cured else ""
         names = shorten_heading(name_hosts(cause.hosts), *cause.hosts) if several else ""
         card = [text_run(" "), text_link(step.card, "View request")] if step.card else []
         who = [text_run(f"{names}: ", bold=True)] if names else []
         lines.append(text_line(*who, text_run(f"{said}.{brief}", most=300), *card))
-    left = len(told) - len(lines)
-    more = [text_line(f"and {left} more under Evidence")] if left else []
-    return rich_text_block(bold_line(title), bullet_list(lines), *more)
+        if cause.symptoms and not step.cured:  # Slack nests a list by ending it and starting an indented one
+            lists += [bullet_list(lines), *_symptom_list(cause, indent=1)]
+            lines = []
+    lists += [bullet_list(lines)] if lines else []
+    left = len(told) - MAX_CAUSES
+    more = [text_line(f"and {left} more under Evidence")] if left > 0 else []
+    return rich_text_block(bold_line(title), *lists, *more)
 
 
 def unknown_block(verdict: Verdict, title: str) -> Block:

@@ -1,0 +1,185 @@
+"""Tests how sweeps report events: once, at once, and as one open problem if they keep returning."""
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from bot.core.faults.fault import FaultStage
+from bot.core.faults.lifecycle import observe_faults, update_faults
+from bot.core.report.report import Finding, Severity
+from bot.core.status.finding import FindingState, finding_status
+from bot.core.sweep.channel_state import mark_answered
+from tests.core.sweep.channel import ASKED, HUSH, QUARTER, C, Fleet, default_fleet, event, finding, host_report, news
+
+HAPPENED = [("event", "listen-drops", ("n1",))]
+STATE = finding("n1", "listen-drops")
+DAY = 96
+
+
+def stays_calm(fleet: Fleet, sweeps: int, **scene: Any) -> None:
+    for _ in range(sweeps):
+        fleet.sees(host_report("n1"), **scene)
+
+
+def strikes(fleet: Fleet, times: int = 1, **scene: Any) -> None:
+    for _ in range(times):
+        fleet.sees(host_report("n1", fleet.since_last_sweep("n1")), **scene)
+
+
+def asks(fleet: Fleet, found: Finding, channel: str = "") -> None:
+    """Someone runs a diagnosis five minutes after the last sweep."""
+    at = fleet.now + timedelta(minutes=5)
+    look = observe_faults(host_report("n1", found), ASKED, fleet.faults)
+    fleet.faults = update_faults(fleet.faults, [look], at, fleet.sweep.tuning)
+    if channel:
+        fleet.faults = mark_answered(fleet.faults, channel, at)
+
+
+def test_an_event_is_posted_at_once_and_gets_no_resolution_and_no_reminder() -> None:
+    fleet = default_fleet()
+    found = fleet.since_last_sweep("n1")
+    said = fleet.sees(host_report("n1", found))
+    assert (news(said), said.items[0].places[0].period, said.open) == (HAPPENED, found.period, ())
+    assert finding_status(fleet.faults[0], ()).state is FindingState.RESOLVED
+    stays_calm(fleet, 2 * DAY)
+    assert fleet.kinds() == ["event"]
+    strikes(fleet)
+    assert fleet.kinds() == ["event", "event"]
+
+
+def test_a_total_since_boot_opens_nothing() -> None:
+    fleet = default_fleet()
+    assert fleet.sees(host_report("n1", fleet.since_last_sweep("n1", severity=Severity.INFO))).quiet
+    assert not fleet.faults
+
+
+def test_a_log_message_that_several_sweeps_find_is_posted_once() -> None:
+    fleet = default_fleet()
+    logged = fleet.now + timedelta(minutes=14)
+    for seconds in (0, 12, -9, 3):
+        dated = logged + timedelta(seconds=seconds)
+        said = fleet.sees(host_report("n1", event("n1", dated, dated, count=1)))
+    assert (fleet.kinds(), said.open) == (["event"], ())
+
+
+@pytest.mark.parametrize(("count", "kinds"), [(610, ["event"]), (5_000, ["event", "event"])])
+def test_a_longer_period_of_another_sweep_is_posted_only_for_what_it_adds(count: int, kinds: list[str]) -> None:
+    fleet = default_fleet()
+    yesterday = fleet.now - timedelta(hours=12)
+    strikes(fleet)
+    stays_calm(fleet, 40)
+    fleet.sees(host_report("n1", event("n1", yesterday, fleet.now + QUARTER, count=count)))
+    assert fleet.kinds() == kinds
+
+
+@pytest.mark.parametrize(("channel", "expected"), [("", HAPPENED), ("C2", HAPPENED), ("C1", [])])
+@pytest.mark.parametrize("sweep_sees_it", [True, False])
+def test_an_event_that_someone_saw_first_is_posted_unless_the_channel_saw_it(
+    channel: str, expected: list[object], sweep_sees_it: bool
+) -> None:
+    fleet = default_fleet()
+    asks(fleet, event("n1", fleet.now, fleet.now + timedelta(minutes=4)), channel)
+    found = [fleet.since_last_sweep("n1")] if sweep_sees_it else []
+    assert news(fleet.sees(host_report("n1", *found))) == expected
+    assert fleet.sees(host_report("n1")).quiet
+
+
+def test_each_channel_gets_an_event() -> None:
+    fleet = default_fleet()
+    strikes(fleet)
+    assert news(fleet.sees(host_report("n1"), sweep=replace(fleet.sweep, channel="C2"))) == HAPPENED
+
+
+@pytest.mark.parametrize("scene", [{"quiet": "night"}, {"capped": "20 messages per hour"}, {"told": False}])
+def test_a_delayed_event_is_posted_afterwards_as_it_was(scene: dict[str, Any]) -> None:
+    fleet = default_fleet()
+    strikes(fleet, 2, **scene)
+    for _ in range(30):
+        fleet.sees(host_report("n1", finding("n1", "listen-drops", Severity.INFO)), **scene)
+    assert not fleet.kinds()
+    (item,) = fleet.sees(host_report("n1")).items
+    assert (item.news, item.severity, item.places[0].summary) == ("event", Severity.WARNING, "dropped 600")
+    assert fleet.sees(host_report("n1")).quiet
+
+
+def test_a_critical_event_does_not_wait() -> None:
+    fleet = default_fleet()
+    found = fleet.since_last_sweep("n1", severity=C)
+    assert news(fleet.sees(host_report("n1", found), quiet="night", capped="20 messages per hour")) == HAPPENED
+
+
+def test_an_event_under_a_silence_is_not_posted_when_the_silence_ends() -> None:
+    fleet = default_fleet()
+    strikes(fleet, silences=[replace(HUSH, findings="*")])
+    stays_calm(fleet, 2)
+    assert not fleet.kinds()
+
+
+def test_an_event_that_keeps_returning_is_one_message_and_one_problem_until_it_stays_away() -> None:
+    fleet = default_fleet()
+    for _ in range(10):
+        strikes(fleet)
+        stays_calm(fleet, 1)
+    assert fleet.kinds() == ["event"]
+    (problem,) = fleet.said[-1].open
+    assert problem.places[0].times == 10
+    stays_calm(fleet, DAY)
+    assert fleet.kinds() == ["event", "resolved"]
+
+
+def test_an_event_every_few_hours_becomes_a_problem_the_third_time() -> None:
+    fleet = default_fleet()
+    for _ in range(6):
+        strikes(fleet)
+        stays_calm(fleet, 12)
+    assert fleet.kinds() == ["event", "event", "new"]
+    assert fleet.faults[0].stage is FaultStage.GOING
+
+
+@pytest.mark.parametrize("times", [1, 5])
+def test_an_outage_after_events_is_posted(times: int) -> None:
+    fleet = default_fleet()
+    strikes(fleet, times)
+    for _ in range(4):
+        fleet.sees(host_report("n1", STATE))
+    assert fleet.kinds() == ["event", "new"]
+
+
+def test_the_trace_of_a_reported_outage_resolves_it_and_is_no_event() -> None:
+    fleet = default_fleet()
+    begun = fleet.now
+    for _ in range(2):
+        fleet.sees(host_report("n1", STATE))
+    strikes(fleet)
+    fleet.sees(host_report("n1", event("n1", begun, fleet.now + QUARTER, count=90_000)))
+    assert fleet.kinds() == ["new", "resolved"]
+
+
+@pytest.mark.parametrize("sightings", [1, 3])
+def test_an_outage_that_was_never_posted_is_posted_as_an_event(sightings: int) -> None:
+    fleet = default_fleet()
+    for _ in range(sightings):
+        fleet.sees(host_report("n1", STATE), quiet="night")
+    strikes(fleet)
+    assert fleet.kinds() == ["event"]
+
+
+def test_an_event_is_not_hidden_by_a_cause_that_is_only_info() -> None:
+    fleet = default_fleet()
+    cause = finding("n1", "backlog-capped", Severity.INFO)
+    for _ in range(3):
+        fleet.sees(host_report("n1", cause))
+    found = fleet.since_last_sweep("n1", explained_by=cause.fingerprint)
+    assert news(fleet.sees(host_report("n1", cause, found))) == HAPPENED
+
+
+@pytest.mark.parametrize("scene", [{}, {"quiet": "night"}])
+def test_the_symptoms_of_an_event_get_no_lines_of_their_own(scene: dict[str, Any]) -> None:
+    fleet = default_fleet()
+    for _ in range(6):
+        cause = fleet.since_last_sweep("n1", "backlog-capped")
+        fleet.sees(host_report("n1", cause, fleet.since_last_sweep("n1", explained_by=cause.fingerprint)), **scene)
+    stays_calm(fleet, 12)
+    assert [item.id for said in fleet.said for item in said.items] == ["backlog-capped"] * 2

@@ -1,0 +1,110 @@
+"""Tests that one constant condition makes one message, and that each line is true of all its hosts."""
+
+import random
+from datetime import timedelta
+
+import pytest
+
+from bot.core.report.report import Severity
+from bot.core.report.verdict import strip_figures
+from bot.core.status.finding import FindingState, finding_status
+from bot.core.sweep.canary import MAX_CANARIES, add_canaries, faults_to_propose
+from tests.core.sweep.channel import C, Fleet, default_fleet, finding, flow, host_report, news
+
+SAMPLES = {
+    "w": [flow("n1", "10.40.0.21", connections=1)],
+    "i": [flow("n1", "10.40.0.21", connections=1, severity=Severity.INFO)],
+    "c": [flow("n1", "10.40.0.21", connections=1, severity=C)],
+    "W": [flow("n1", "10.40.0.21", connections=50)],
+    "-": [],
+}
+
+
+def watch(fleet: Fleet, samples: str) -> list[str]:
+    for sample in samples:
+        fleet.sees(host_report("n1", *SAMPLES[sample]))
+    return fleet.kinds()
+
+
+@pytest.mark.parametrize("every", [timedelta(seconds=30), timedelta(minutes=15), timedelta(hours=2)])
+def test_a_client_that_retries_slowly_is_one_message(every: timedelta) -> None:
+    fleet = default_fleet()
+    fleet.every = every
+    assert watch(fleet, "wwiiw--wi-w") == ["new"]
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_a_day_of_random_samples_is_one_message(seed: int) -> None:
+    samples = "".join(random.Random(seed).choices("wwi-", k=88))
+    assert watch(default_fleet(), f"ww-w{samples}") == ["new"]
+
+
+def test_a_missed_fault_is_still_open_and_says_when_it_was_last_seen() -> None:
+    fleet = default_fleet()
+    watch(fleet, "ww-")
+    assert finding_status(fleet.faults[0], ()).state is FindingState.OPEN
+    assert fleet.said[-1].open[0].places[0].last_seen == fleet.said[-2].due
+
+
+@pytest.mark.parametrize(
+    ("samples", "kinds"),
+    [
+        ("ww----", ["new", "resolved"]),
+        ("wwiiii", ["new", "better"]),
+        ("wwcc", ["new", "worse"]),
+        ("WW-", ["new", "resolved"]),
+        ("WW-WW-WW-WW--WW", ["new", "resolved", "reopened"]),
+    ],
+)
+def test_a_real_change_is_still_posted(samples: str, kinds: list[str]) -> None:
+    assert watch(default_fleet(), samples) == kinds
+
+
+def test_hosts_share_a_line_only_if_they_share_the_destination() -> None:
+    fleet = Fleet()
+    hosts = [
+        host_report(name, flow(name, to)) for name, to in (("a", "10.0.0.8"), ("b", "10.0.0.9"), ("c", "10.0.0.8"))
+    ]
+    assert [hosts for _, _, hosts in news(fleet.sees(*hosts))] == [("a", "c"), ("b",)]
+    assert [(one.hosts, one.harm) for one in fleet.sees(*hosts).open] == [
+        (("a", "c"), "connections to 10.0.0.8:443 are failing"),
+        (("b",), "connections to 10.0.0.9:443 are failing"),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("one", "other", "same"),
+    [
+        ("dropping about 500 connections/s", "dropping about 1,200 connections/s", True),
+        ("losing 2.5% of packets", "losing 11% of packets", True),
+        ("dropping on :80", "dropping on :443", False),
+        ("dropping on port 80", "dropping on port 443", False),
+        ("eth0 is down", "eth1 is down", False),
+        ("web-1 is silent", "web-2 is silent", False),
+        ("10.0.0.1 is silent", "10.0.0.2 is silent", False),
+        ("2001:db8::1 is silent", "2002:db8::1 is silent", False),
+    ],
+)
+def test_figures_may_differ_within_a_line_but_names_may_not(one: str, other: str, same: bool) -> None:
+    assert (strip_figures(one) == strip_figures(other)) is same
+
+
+def test_the_worst_problem_comes_first_whatever_its_update() -> None:
+    fleet = Fleet()
+    fleet.sees(host_report("n1", finding("n1"), finding("n1", "listen-drops", C)))
+    said = fleet.sees(host_report("n1", finding("n1", severity=C), finding("n1", "backlog-capped")))
+    assert [item.news for item in said.items] == ["worse", "new", "resolved"]
+
+
+def test_a_finding_with_many_subjects_still_gets_few_proposals() -> None:
+    said = Fleet().sees(*(host_report(f"n{n}", flow(f"n{n}", f"10.0.0.{n}")) for n in range(9)))
+    offering = {(place.host, place.fingerprint) for item in said.items for place in item.places}
+    assert (len(said.items), len(faults_to_propose(add_canaries(said, offering)))) == (9, MAX_CANARIES)
+
+
+def test_a_setting_that_returns_to_a_reported_value_is_reported_again() -> None:
+    fleet = Fleet()
+    up, down = (finding("n1", "setting-changed", playbook="trends", fingerprint=way, summary=way) for way in "↑↓")
+    assert [news(fleet.sees(host_report("n1", change))) for change in (up, down, up)] == [
+        [("new", "setting-changed", ("n1",))]
+    ] * 3
