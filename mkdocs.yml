@@ -47,6 +47,7 @@ nav:
   - Use it:
       - on-call.md
       - diagnose.md
+      - events.md
       - path.md
       - failing-traffic.md
       - logs.md

@@ -31,6 +31,13 @@ findings:
       double(min(t.entries, t.entries_before)) >= 0.98 * double(limit) ||
       (losing && double(t.entries) >= 0.9 * double(limit))
     severity: critical
+    past:
+      # A lost race to insert an entry also counts as a drop.
+      count: max(0, dropped - t.delta["insert_failed"]) + t.delta["early_drop"]
+      say: >-
+        conntrack dropped {count} packets or evicted their entries because its table was full{label == "host" ? "" : "
+        in " + label}
+      harm: conntrack dropped new connections
     scope:
       netns: id
     evidence:
@@ -144,6 +151,14 @@ findings:
       "insert_failed" in t.value ? t.rate["insert_failed"] >= 0.5
       : not_applicable("this kernel has no insert_failed counter")
     severity: warning
+    past:
+      count: t.delta["insert_failed"]
+      least: 50
+      warning: t.rate["insert_failed"] >= 0.5
+      say: >-
+        {count} packets were dropped because their conntrack entry could not be inserted{label == "host" ? "" : " in " +
+        label}
+      harm: some DNS lookups and connections were delayed
     scope:
       netns: id
     evidence:
@@ -175,7 +190,6 @@ findings:
     explains: [dns-server-slow]
     looks_like:
       - "If the drop counter is rising instead of insert_failed, the table is full. See `conntrack-full`."
-      - "Past failures are not reported. netdiag only reports this if insert_failed rises during the check."
     sources:
       - /proc/net/stat/nf_conntrack; resolv.conf(5), single-request-reopen
 

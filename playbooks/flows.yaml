@@ -177,6 +177,15 @@ findings:
     severity:
       warning: broken.size() > 0
       else: info
+    past:
+      count: invalid
+      least: 100
+      when: liberal == "0" && broken.size() > 0 && puzzled.size() > 0
+      warning: false
+      say: >-
+        conntrack marked {count} packets as invalid while connections were being reset{label == "host" ? "" : " in " +
+        label}
+      harm: connections may have been reset
     scope:
       netns: id
     evidence:

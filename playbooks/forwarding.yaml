@@ -27,6 +27,7 @@ findings:
       critical: lost >= params.many
       warning: tried
       else: info
+    present_only: The finding is about the current setting. Past drops are reported as `packets-not-forwarded`.
     scope:
       family: '"ipv4"'
       router: r.netns_label
@@ -87,6 +88,7 @@ findings:
     severity:
       critical: lost >= params.many
       else: warning
+    present_only: The finding is about the current setting. Past drops are reported as `packets-not-forwarded`.
     scope:
       router: r.netns_label
       interface: closed[0]
@@ -135,6 +137,7 @@ findings:
       delta(id, "Ip6InAddrErrors") > 0
     whole: false
     severity: warning
+    present_only: The finding is about the current setting, and its counter also rises for harmless reasons.
     scope:
       family: '"ipv6"'
       router: r.netns_label
@@ -190,6 +193,7 @@ findings:
     when: senders.size() > 0
     whole: false
     severity: critical
+    present_only: The finding is about the current setting. Past drops are reported as `packets-not-forwarded`.
     scope:
       router: r.netns_label
     evidence:
@@ -240,6 +244,17 @@ findings:
     severity:
       warning: between && most && lost >= 5.0 * params.many
       else: info
+    past:
+      count: delta(id, "IpInAddrErrors")
+      of: delta(id, "IpInReceives")
+      least: 50
+      share: 0.005
+      when: r.forwards4
+      warning: size(r.guests4) > 0 || size(routes.namespaces[id].interfaces) > 1
+      say: >-
+        {r.netns_label} dropped {count} packets for other addresses, which it does when forwarding is off
+        (IpInAddrErrors)
+      harm: traffic routed through this host was dropped
     scope:
       router: r.netns_label
     evidence:

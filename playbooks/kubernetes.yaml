@@ -99,6 +99,7 @@ findings:
     severity:
       critical: refused >= 3 && e.useless
       else: warning
+    present_only: It compares the Service's port with the ports that the pod listens on now.
     scope: {service: "e.frontends[0]", port: e.port}
     evidence:
       resets: refused
@@ -150,6 +151,7 @@ findings:
     severity:
       critical: refused >= 3 && e.useless
       else: warning
+    present_only: It compares the Service's port with the ports that the pod listens on now.
     scope: {netns: e.netns, port: e.port}
     evidence:
       resets: refused

@@ -22,6 +22,13 @@ findings:
     when: written.size() > 0 || seen_now
     age: 'seen_now ? null : written[0].last_seconds_ago'
     severity: warning
+    past:
+      count: l.carrier_flaps
+      least: 2
+      when: l.kind != "bridge" && count < l.carrier_changes
+      warning: l.physical || l.kind == "bond" || count >= 4
+      say: the carrier of {l.name} changed {count} times
+      harm: "{l.name} lost its link"
     scope:
       interface: l.name
     evidence:

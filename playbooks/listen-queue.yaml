@@ -47,6 +47,13 @@ findings:
     severity:
       critical: full || dropped >= 1.0
       else: warning
+    past:
+      count: >-
+        q.drops_now == 0 ? 0 : min(delta(q.netns, "ListenOverflows"), int(listen_queues.listeners.filter(o, o.netns ==
+        q.netns && o.local == q.local).map(o, o.drops_now).sum()))
+      of: delta(q.netns, "PassiveOpens")
+      say: "{who} dropped {count} packets at a full accept queue on {q.local} (limit {q.send_q})"
+      harm: '{who} dropped connections{in_pod ? "" : " on :" + string(q.port)}'
     scope:
       netns: q.netns
       process: q.process
@@ -172,7 +179,6 @@ findings:
           has the limit of {q.send_q} that applied when it was opened.
     looks_like:
       - "A queue that is briefly full without dropping anything is not reported as an overflow."
-      - Past overflows are ignored.
       - A SYN flood fills the SYN queue instead, and Recv-Q stays low. See `syn-cookies-sent` and `syn-queue-full`.
       - "If connections time out but ListenOverflows is not rising, look for a firewall rule that drops them."
     sources:
@@ -195,6 +201,7 @@ findings:
     severity:
       critical: q.wait >= 30.0 || q.recv_q > q.send_q
       else: warning
+    present_only: The wait is measured on the clients that are in the queue now.
     scope:
       netns: q.netns
       process: q.process
@@ -320,6 +327,12 @@ findings:
     # This also catches overflows between two samples.
     when: delta(id, "ListenOverflows") > 0
     severity: warning
+    past:
+      count: delta(id, "ListenOverflows")
+      of: delta(id, "PassiveOpens")
+      say: '{count} packets were dropped at a full accept queue{label == "host" ? "" : " in " + label}'
+      harm: >-
+        a server dropped connections{label == "host" ? "" : label.size() < 17 ? " in " + label : " in a container"}
     scope:
       netns: id
     evidence:
@@ -350,7 +363,6 @@ findings:
         run: "watch -n 0.2 nsenter -t {netns.namespaces[id].pid} -n ss -ltnp"
       - say: Check what the server with the full queue is blocked on, or raise its backlog to absorb the bursts
     looks_like:
-      - "Past overflows are not reported. netdiag only reports this if ListenOverflows rises during the check."
       - "If netdiag can identify the listener, it reports `accept-queue-overflow` as the cause."
     sources:
       - "https://docs.kernel.org/networking/snmp_counter.html"
@@ -426,6 +438,13 @@ findings:
     where: params.port == null
     when: beyond > 0
     severity: warning
+    past:
+      count: beyond
+      of: delta(id, "PassiveOpens")
+      least: 50
+      share: 0.005
+      say: '{count} SYNs were dropped before they reached an accept queue{label == "host" ? "" : " in " + label}'
+      harm: 'SYNs were dropped{label == "host" ? "" : label.size() < 17 ? " in " + label : " in a container"}'
     scope:
       netns: id
     evidence:

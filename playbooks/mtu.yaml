@@ -33,6 +33,7 @@ findings:
     severity:
       critical: small
       else: warning
+    present_only: It needs connections that are stalled now.
     scope:
       netns: p.netns
       peer: p.address

@@ -26,6 +26,11 @@ findings:
       "table_fulls" in t.value ? t.delta["table_fulls"] > 0
       : min(t.entries, t.entries_before) >= limit || not_applicable("this kernel has no table_fulls counter")
     severity: critical
+    past:
+      count: t.delta["table_fulls"]
+      least: 1
+      say: the {family} neighbour table overflowed {count} times
+      harm: packets to new neighbours failed
     scope:
       family: family
     evidence:
@@ -72,7 +77,6 @@ findings:
           value: "{string(4 * relaxed)}"
         say: Above gc_thresh2, entries are evicted after 5 seconds, so raise it together with gc_thresh3.
     looks_like:
-      - "Past overflows are not reported. netdiag only reports this if the table_fulls counter rises during the check."
       - "`ip neigh` on the host can show few entries while the table is full, because all namespaces share it."
     sources:
       - "/proc/net/stat/arp_cache and ndisc_cache; gc_thresh3 in https://docs.kernel.org/networking/ip-sysctl.html"

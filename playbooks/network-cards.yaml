@@ -27,6 +27,13 @@ findings:
     severity:
       critical: lost * 100 >= received
       else: warning
+    past:
+      count: lost
+      of: received
+      least: 100
+      share: 0.0001
+      say: "{l.name} dropped {count} received packets because its receive ring was full"
+      harm: "{l.name} dropped received packets"
     scope:
       interface: l.name
     evidence:
@@ -66,7 +73,6 @@ findings:
         run: "grep {l.name} /proc/interrupts"
     explains: [retransmission-spike, received-packets-dropped]
     looks_like:
-      - "Past drops are not reported. netdiag only reports this if the drop counter rises during the check."
       - Drops in a CPU's backlog queue happen after the NIC, and are reported as `softnet-drops`.
       - "If a process reads its UDP socket too slowly, the drops are reported as `udp-receive-drops`."
     sources:
@@ -86,6 +92,7 @@ findings:
       && (left >= 10 || missed >= 10)
     whole: false
     severity: warning
+    present_only: Past drops are reported as `card-ring-full` or `softnet-drops`.
     scope:
       cpu: busy[0]
     evidence:
@@ -143,6 +150,13 @@ findings:
       # Old kernels also count what a bond's inactive member receives.
       warning: full && l.master == ""
       else: info
+    past:
+      count: dropped
+      of: received
+      least: 1000
+      warning: full && l.master == "" && rate >= 10.0
+      say: "{l.name} ({l.driver}) dropped {count} received packets before they reached a protocol (rx_dropped)"
+      harm: "{l.name} dropped received packets"
     scope:
       interface: l.name
     evidence:
@@ -190,6 +204,12 @@ findings:
     severity:
       critical: damaged * 100 >= received
       else: warning
+    past:
+      count: damaged
+      of: received
+      share: 0.00001
+      say: "{l.name} received {count} corrupted frames and {received} good ones"
+      harm: "{l.name} received corrupted frames"
     scope:
       interface: l.name
     evidence:
@@ -221,7 +241,6 @@ findings:
       - say: Replace the cable and transceiver, then try another switch port. Also check the port's error counters
     explains: [retransmission-spike, link-flaps]
     looks_like:
-      - "Past errors are not reported. netdiag only reports this if the error counter rises during the check."
       - Frames that exceed the NIC's MTU are reported as `frames-too-long`.
     sources:
       - rx_crc_errors in linux include/uapi/linux/if_link.h
@@ -236,6 +255,13 @@ findings:
     where: l.physical
     when: refused >= 3
     severity: warning
+    past:
+      count: refused
+      of: l.delta["rx_packets"]
+      least: 50
+      share: 0.0001
+      say: "{l.name} dropped {count} frames with length errors (MTU {l.mtu})"
+      harm: "{l.name} dropped large packets from some peers"
     scope:
       interface: l.name
     evidence:
@@ -277,6 +303,13 @@ findings:
       # Errors for a WireGuard peer that is offline are expected.
       warning: l.kind != "wireguard"
       else: info
+    past:
+      count: failed
+      of: sent
+      least: 50
+      warning: l.kind != "wireguard"
+      say: "{l.name} failed to send {count} packets and sent {sent}"
+      harm: "{l.name} failed to send packets"
     scope:
       interface: l.name
     evidence:
@@ -446,6 +479,11 @@ findings:
     severity:
       critical: refused
       else: warning
+    past:
+      count: held
+      of: "refused || local ? 0 : all"
+      say: the cloud provider delayed or dropped {count} packets on {l.name} ({over.take(4).join(", ")})
+      harm: the cloud throttled {l.name}
     scope:
       interface: l.name
     evidence:
@@ -506,6 +544,13 @@ findings:
       # Internet-facing hosts always receive a few.
       warning: wrong * 1000 >= received
       else: info
+    past:
+      count: wrong
+      of: received
+      least: 50
+      share: 0.005
+      say: '{count} packets were dropped for bad checksums{label == "host" ? "" : " in " + label}'
+      harm: packets with bad checksums were dropped
     scope:
       netns: id
     evidence:
@@ -553,6 +598,7 @@ findings:
     # Framing overhead uses a few percent of the link.
     when: 'l.speed == null ? not_applicable(l.name + " reports no speed") : most >= 0.93 * double(l.speed)'
     severity: warning
+    present_only: An average over minutes hides saturation. Its drops are reported as `qdisc-drops` or `card-ring-full`.
     scope:
       interface: l.name
     evidence:
@@ -596,6 +642,14 @@ findings:
       # If nothing is sent at all, the receiver may be a paused VM or a program that has exited.
       warning: sent > 0
       else: info
+    past:
+      count: dropped
+      of: sent
+      least: 100
+      share: 0.01
+      warning: sent > 0
+      say: "{l.name} dropped {count} outgoing packets and sent {sent}"
+      harm: "{l.name} dropped outgoing packets"
     scope:
       interface: l.name
     evidence:

@@ -22,6 +22,13 @@ findings:
     severity:
       warning: '!d.network_policy'
       else: info
+    past:
+      count: d.packets
+      least: 30
+      when: d.surge
+      warning: '!d.network_policy && !d.rule.matches("INVALID|invalid")'
+      say: the firewall denied {count} forwarded packets with {d.rule} in {d.table} {d.chain}
+      harm: the firewall denied forwarded packets
     scope:
       tool: d.tool
       table: d.table
@@ -81,6 +88,7 @@ findings:
     when: b.packets != null || packet_filter.denials.all(d, d.packets == null)
     whole: false
     severity: warning
+    present_only: Past drops are reported as `forwarded-packets-filtered`.
     scope: {to: b.address, port: b.port}
     evidence: {denied: b.packets, rule: b.rule, chain: 'b.table + " " + b.chain', nat_rule: b.nat_rule}
     harm: "clients cannot connect to {server}"
@@ -125,6 +133,7 @@ findings:
       && (d.packets == null ? unknown("the policy has no counter") : d.packets >= packet_filter.lost + 3)
     whole: false
     severity: warning
+    present_only: It compares the traffic that enters and leaves a bridge during the check.
     scope: {interface: bridge, tool: d.tool, table: d.table, chain: d.chain}
     evidence: {denied: d.packets, rule: d.rule, chain: d.table + " " + d.chain}
     harm: "virtual machines and containers on {bridge} are losing traffic"
@@ -170,6 +179,8 @@ findings:
       && (denying.size() > 0 || unknown("the rules for incoming packets have no counters"))
     whole: false
     severity: warning
+    present_only: >-
+      It needs a client that is trying to connect now. Past drops are reported as `listener-filtered-for-others`.
     scope:
       server: c.peer
       client: c.netns_label
@@ -219,10 +230,22 @@ findings:
         others.filter(o, has(o.tcp_retransmits) && o.tcp_retransmits.connections.exists(c, c.state == "SYN-SENT"
         && c.peer_address in packet_filter.addresses && d.family != (c.peer_address.contains(":") ? "ipv4" : "ipv6")
         && listen_queues.listeners.exists(q, c.peer.endsWith(":" + string(q.port))))).map(o, o.host)
+      served: >-
+        listen_queues.listeners.filter(q, q.netns_label == "host" && q.port in d.ports
+        && !q.address.startsWith("127.") && q.address != "::1")
     where: '"input" in d.hooks'
     when: 'clients.size() > 0 && (d.packets != null || unknown("the rule has no counter: " + d.rule))'
     whole: false
     severity: warning
+    past:
+      count: d.packets
+      least: 30
+      when: d.surge && served.size() > 0 && d.owner != "fail2ban"
+      warning: served[0].port != 22
+      say: >-
+        the firewall denied {count} packets to port {string(served[0].port)}, where {served[0].process == "" ? "a
+        server" : served[0].process} is listening, with {d.rule} in {d.table} {d.chain}
+      harm: the firewall denied clients of port {string(served[0].port)}
     scope:
       tool: d.tool
       table: d.table
@@ -232,7 +255,7 @@ findings:
       denied: d.packets
       clients: clients.take(10)
     harm: '{clients[0]}{size(clients) > 1 ? " and others" : ""} cannot connect to this host'
-    relief: "{clients[0]}{size(clients) > 1 ? \" and others\" : \"\"} can connect again"
+    relief: clients can connect to this host again
     short: A firewall rule is dropping these connections.
     units:
       denied: {label: Denied packets, proves: true}
@@ -272,6 +295,7 @@ findings:
       # On the internet, password guessing hits an SSH rate limit all the time.
       warning: size(b.clients) > 0 || (!b.strangers_only && b.port != 22)
       else: info
+    present_only: Past drops are reported as `listener-filtered-for-others` or `packets-filtered`.
     scope: {to: b.address, port: b.port, rule: b.rule}
     evidence: {denied: b.packets, rule: b.rule, chain: b.chain, clients: b.clients}
     harm: "connections{clients} to port {string(b.port)} are failing"
@@ -309,6 +333,7 @@ findings:
     when: blocked[0].packets != null || packet_filter.denials.all(d, d.packets == null || !("input" in d.hooks))
     whole: false
     severity: warning
+    present_only: Past drops are reported as `packets-filtered`.
     scope: {address: address}
     evidence: {lost: packet_filter.lost, rule: 'blocked[0].rule', chain: 'blocked[0].chain'}
     harm: "clients cannot connect to the virtual address {address}"
@@ -356,6 +381,12 @@ findings:
     when: d.packets != null || d.neighbor_discovery || not_applicable("the rule has no counter")
     whole: false
     severity: {warning: "!routine", else: info}
+    past:
+      count: d.packets
+      least: 30
+      when: d.surge
+      say: 'the firewall {d.rejects ? "rejected" : "dropped"} {count} {what} with {d.rule} in {d.table} {d.chain}'
+      harm: '{what} were {d.rejects ? "rejected" : "dropped"}'
     scope: {tool: d.tool, table: d.table, chain: d.chain, rule: d.rule, kubernetes_service: d.service}
     evidence: {denied: d.packets, rule: d.rule, chain: 'd.table + " " + d.chain'}
     harm: '{what} are being {d.rejects ? "rejected" : "dropped"}'
@@ -416,6 +447,7 @@ findings:
       && (denying.size() > 0 || unknown("the rules for incoming packets have no counters"))
     whole: false
     severity: critical
+    present_only: It needs connections that are waiting for a reply now. Past drops are reported as `packets-filtered`.
     evidence:
       denied: denying[0].packets
       rule: denying[0].rule
@@ -455,6 +487,13 @@ findings:
       not_applicable("the drop and reject rules have no counters"))
     whole: false
     severity: info
+    past:
+      count: int(total)
+      least: 30
+      when: denying.exists(d, d.surge)
+      warning: false
+      say: the firewall denied {count} packets (mostly with {denying[0].rule} in {denying[0].table} {denying[0].chain})
+      harm: no known impact; the firewall denied some packets
     evidence:
       denied_per_second: double(total) / packet_filter.seconds
       rules: 'denying.map(d, d.table + " " + d.chain + ": " + d.rule).take(5)'
@@ -476,6 +515,6 @@ findings:
       - say: '{denying[0].tool == "nft" ? "" : "If a client cannot connect, check which counters are rising"}'
         run: "{denying[0].tool} -t {denying[0].table} -vnL {denying[0].chain}"
     looks_like:
-      - "Past drops are not reported. netdiag only lists rules whose counters rise during the check."
+      - Between checks, only a rule that denies far more than usual is reported.
     sources:
       - "iptables-save -c, nft list ruleset"

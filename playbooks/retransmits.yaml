@@ -28,6 +28,14 @@ findings:
     severity:
       critical: sent >= 1000 && percent > 5.0 * params.percent
       else: warning
+    past:
+      count: again
+      of: sent
+      least: 100
+      share: 0.01
+      when: percent > 5.0 * params.percent
+      say: '{count} of {sent} TCP segments were retransmitted{label == "host" ? "" : " in " + label}'
+      harm: 'TCP lost packets{label == "host" ? "" : label.size() < 17 ? " in " + label : " in a container"}'
     scope:
       netns: id
     evidence:
@@ -82,6 +90,14 @@ findings:
       opening: tcp_retransmits.connections.filter(c, c.netns == id && c.state == "SYN-SENT")
     when: again >= 5 && rate(id, "TCPSynRetrans") >= 1.0 && again * 10 > delta(id, "ActiveOpens") + delta(id, "PassiveOpens")
     severity: info
+    past:
+      count: again
+      of: delta(id, "ActiveOpens") + delta(id, "PassiveOpens")
+      least: 50
+      share: 0.1
+      warning: false
+      say: '{count} SYNs and SYN-ACKs were retransmitted{label == "host" ? "" : " in " + label}'
+      harm: 'SYNs were retransmitted{label == "host" ? "" : label.size() < 17 ? " in " + label : " in a container"}'
     scope:
       netns: id
     evidence:
@@ -125,6 +141,12 @@ findings:
       label: 'id in netns.namespaces ? netns.namespaces[id].label : "net:[" + id + "]"'
     when: rate(id, "TCPBacklogDrop") >= 1.0
     severity: warning
+    past:
+      count: delta(id, "TCPBacklogDrop")
+      of: delta(id, "InSegs")
+      least: 50
+      say: '{count} segments were dropped at locked sockets (TCPBacklogDrop){label == "host" ? "" : " in " + label}'
+      harm: busy sockets dropped packets
     scope:
       netns: id
     evidence:
@@ -164,6 +186,7 @@ findings:
       label: 'id in netns.namespaces ? netns.namespaces[id].label : "net:[" + id + "]"'
     when: rate(id, "TCPZeroWindowDrop") >= 1.0 || rate(id, "TCPToZeroWindowAdv") >= 10.0
     severity: info
+    present_only: Closed windows are ordinary flow control, which only matters while a transfer is slow.
     scope:
       netns: id
     evidence:

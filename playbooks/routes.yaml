@@ -24,6 +24,14 @@ findings:
       critical: lost && table.interfaces.size() > 0
       warning: '!ipv6_only'
       else: info
+    past:
+      count: delta(id, "IpOutNoRoutes")
+      of: delta(id, "IpOutRequests")
+      least: 50
+      share: 0.005
+      warning: "!ipv6_only"
+      say: '{count} IPv4 packets had no route{label == "host" ? "" : " in " + label}'
+      harm: 'packets had no route{label == "host" ? "" : label.size() < 17 ? " in " + label : " in a container"}'
     scope:
       netns: id
     evidence:
@@ -86,6 +94,14 @@ findings:
       # On an IPv4 network, it is common and harmless for programs to try IPv6 first.
       warning: table.default6.size() > 0
       else: info
+    past:
+      count: delta(id, "Ip6OutNoRoutes")
+      of: delta(id, "Ip6OutRequests")
+      least: 50
+      share: 0.005
+      when: cut_off || table.default6.size() > 0
+      say: '{count} IPv6 packets had no route{label == "host" ? "" : " in " + label}'
+      harm: 'IPv6 packets had no route{label == "host" ? "" : label.size() < 17 ? " in " + label : " in a container"}'
     scope:
       netns: id
     evidence:
@@ -134,6 +150,15 @@ findings:
       lost: 'four ? rate(id, "InNoRoutes") : rate(id, "Ip6InNoRoutes")'
     when: four || six
     severity: warning
+    past:
+      count: >-
+        (counter(id, "IpForwarding") == 1 ? delta(id, "InNoRoutes") : 0) + ("Ip6InNoRoutes" in counters.delta ?
+        counters.delta["Ip6InNoRoutes"] : 0)
+      of: 'delta(id, "IpInReceives") + ("Ip6InReceives" in counters.delta ? counters.delta["Ip6InReceives"] : 0)'
+      least: 50
+      share: 0.005
+      say: '{count} packets could not be forwarded because they had no route{label == "host" ? "" : " in " + label}'
+      harm: packets from other hosts were dropped
     scope:
       netns: id
     evidence:
@@ -172,6 +197,13 @@ findings:
       label: 'id in netns.namespaces ? netns.namespaces[id].label : "net:[" + id + "]"'
     when: rate(id, "IpFragFails") >= params.many
     severity: warning
+    past:
+      count: delta(id, "IpFragFails")
+      of: delta(id, "IpOutRequests") + delta(id, "IpForwDatagrams")
+      least: 100
+      share: 0.01
+      say: '{count} packets exceeded the MTU and could not be fragmented{label == "host" ? "" : " in " + label}'
+      harm: oversized packets were dropped
     scope:
       netns: id
     evidence:
@@ -211,6 +243,13 @@ findings:
       lost: rate(id, "IpReasmFails")
     when: lost >= params.many
     severity: warning
+    past:
+      count: delta(id, "IpReasmFails")
+      of: delta(id, "IpInReceives")
+      least: 50
+      share: 0.005
+      say: '{count} packets could not be reassembled from their fragments{label == "host" ? "" : " in " + label}'
+      harm: fragmented packets were lost
     scope:
       netns: id
     evidence:
@@ -254,6 +293,13 @@ findings:
       most: max(large, pieces)
     when: large >= params.many || pieces >= params.many
     severity: warning
+    past:
+      count: max(delta(id, "Ip6InTooBigErrors"), delta(id, "Ip6FragFails")) + delta(id, "Ip6ReasmFails")
+      of: delta(id, "Ip6InReceives") + delta(id, "Ip6OutRequests")
+      least: 50
+      share: 0.005
+      say: '{count} IPv6 packets exceeded the MTU or could not be reassembled{label == "host" ? "" : " in " + label}'
+      harm: large IPv6 packets were lost
     scope:
       netns: id
     evidence:

@@ -24,6 +24,13 @@ findings:
       # Internet-facing hosts receive an occasional spoofed packet.
       warning: dropped >= 3
       else: info
+    past:
+      count: dropped
+      of: delta(id, "IpInReceives")
+      least: 50
+      share: 0.005
+      say: 'the reverse path filter (rp_filter) dropped {count} packets{label == "host" ? "" : " in " + label}'
+      harm: the reverse path filter dropped incoming packets
     scope:
       netns: id
     evidence:
@@ -80,7 +87,6 @@ findings:
     looks_like:
       - "An interface with rp_filter=1 is not in strict mode if net.ipv4.conf.all.rp_filter is 2, because the larger value applies."
       - Loose mode also drops packets from sources without a route. See `rp-filter-unroutable`.
-      - "Past drops are not reported. netdiag only reports this if the drop counter rises during the check."
       - This check covers IPv4 only. IPv6 has no rp_filter sysctl, and uses firewall rules for the same purpose.
     sources:
       - "rp_filter in https://docs.kernel.org/networking/ip-sysctl.html"
@@ -99,6 +105,7 @@ findings:
     when: dropped > 0 && size(filter.strict) == 0
     whole: false
     severity: info
+    present_only: Past drops are reported as `rp-filter-drops`.
     scope:
       netns: id
     evidence:

@@ -27,6 +27,13 @@ findings:
     severity:
       critical: dropped * 100 >= processed
       else: warning
+    past:
+      count: dropped
+      of: processed
+      least: 100
+      share: 0.0001
+      say: "{count} received packets were dropped in the CPUs' backlog queues (netdev_max_backlog)"
+      harm: incoming packets were dropped
     evidence:
       dropped: dropped
       processed: processed
@@ -89,6 +96,13 @@ findings:
       : squeezed >= 10 && double(squeezed) * 1000.0 > params.squeezed * double(processed)
     whole: false
     severity: warning
+    past:
+      count: squeezed
+      least: 100
+      when: double(count) * 1000.0 > params.squeezed * double(processed)
+      warning: false
+      say: CPUs ran out of receive budget {count} times while processing {processed} packets
+      harm: incoming packets were delayed
     evidence:
       squeezed: squeezed
       processed: processed

@@ -24,6 +24,11 @@ findings:
     # tcp_max_syn_backlog, which only ListenDrops counts.
     when: delta(id, "TCPReqQFullDrop") > 0 || (beyond > 0 && cookies == "0")
     severity: critical
+    past:
+      count: 'max(delta(id, "TCPReqQFullDrop"), cookies == "0" ? beyond : 0)'
+      of: delta(id, "PassiveOpens")
+      say: '{count} SYNs were dropped because the SYN queue was full{label == "host" ? "" : " in " + label}'
+      harm: 'SYNs were dropped{label == "host" ? "" : label.size() < 17 ? " in " + label : " in a container"}'
     scope:
       netns: id
     evidence:
@@ -96,6 +101,15 @@ findings:
     severity:
       critical: cookies > 1000.0
       else: warning
+    past:
+      count: sent
+      of: delta(id, "PassiveOpens")
+      least: 100
+      share: 0.01
+      say: >-
+        a full SYN queue answered {count} SYNs with cookies, and {returned} were returned{label == "host" ? "" : " in "
+        + label}
+      harm: 'a SYN queue was full{label == "host" ? "" : label.size() < 17 ? " in " + label : " in a container"}'
     scope:
       netns: id
     evidence:
@@ -151,6 +165,7 @@ findings:
       failed: delta(id, "SyncookiesFailed")
     when: rate(id, "SyncookiesFailed") >= 1.0 && failed > delta(id, "SyncookiesRecv")
     severity: info
+    present_only: Port scans raise this counter all day, without any impact.
     scope:
       netns: id
     evidence:

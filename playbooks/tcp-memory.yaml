@@ -276,6 +276,10 @@ findings:
     severity:
       critical: int(errors) > 0
       else: warning
+    past:
+      count: int(errors)
+      say: UDP dropped {count} datagrams for lack of memory (udp_mem)
+      harm: UDP packets were dropped across the host
     scope: {}
     evidence:
       pages: sockstat.udp_mem_pages
@@ -318,6 +322,14 @@ findings:
       most: int(sysctl(id, "net.ipv4.tcp_max_tw_buckets"))
     when: delta(id, "TCPTimeWaitOverflow") > 0 || (open > 0 && waiting >= 1000 && 10 * waiting >= 9 * most)
     severity: warning
+    past:
+      count: delta(id, "TCPTimeWaitOverflow")
+      least: 100
+      warning: false
+      say: >-
+        {count} connections skipped TIME_WAIT because its table was full (tcp_max_tw_buckets){label == "host" ? "" : "
+        in " + label}
+      harm: no known impact; connections skipped TIME_WAIT
     scope:
       netns: id
     evidence:

@@ -19,6 +19,13 @@ findings:
     # PAWSPassive only rises while tcp_tw_recycle is enabled.
     when: refused > 0
     severity: critical
+    past:
+      count: refused
+      of: delta(id, "PassiveOpens")
+      say: >-
+        {count} SYNs were dropped because of their TCP timestamps (tcp_tw_recycle){label == "host" ? "" : " in " +
+        label}
+      harm: SYNs from clients behind NAT were dropped
     scope:
       netns: id
     evidence:
@@ -86,6 +93,7 @@ findings:
       : not_applicable("this kernel has no tcp_tw_recycle")
     whole: false
     severity: info
+    present_only: Past drops are reported as `clients-refused-by-timestamps`.
     scope:
       netns: id
     evidence:

@@ -31,6 +31,7 @@ findings:
     severity:
       critical: q.drops > 0 || q.qlen >= 100 || (q.limit > 0 && 10 * q.qlen >= 9 * q.limit)
       else: warning
+    present_only: It compares the queue length at two moments. Past drops are reported as `qdisc-drops`.
     scope:
       netns: q.netns
       device: q.device
@@ -188,6 +189,18 @@ findings:
     where: q.packets > 0 || q.qlen == 0
     when: (q.drops >= 10 && share > 0.01) || (q.drops >= 3 && q.packets == 0) || full
     severity: warning
+    past:
+      count: q.drops
+      of: q.packets
+      least: 50
+      share: 0.005
+      warning: >-
+        share > 0.01 || !([q.kind] + q.ancestors).exists(kind, kind in ["tbf", "htb", "hfsc", "cbq", "cake",
+        "fq_codel"])
+      say: >-
+        the {q.kind} qdisc of {q.device} dropped {count} packets and sent {q.packets}{q.host ? "" : " in " +
+        q.netns_label}
+      harm: "{q.device} dropped outgoing packets"
     scope:
       netns: q.netns
       device: q.device
@@ -247,6 +260,11 @@ findings:
     severity:
       critical: l.tx_timeouts_new > 0
       else: warning
+    past:
+      count: l.tx_timeouts_new
+      least: 1
+      say: 'the TX watchdog found a stuck transmit queue on {l.name} {count == 1 ? "once" : string(count) + " times"}'
+      harm: connections through {l.name} stalled
     scope:
       device: l.name
     evidence:
@@ -290,6 +308,7 @@ findings:
     when: >-
       told ? stopped >= 1 && moving == 0 : unknown("ethtool does not report stop_queue and wake_queue for " + l.name)
     severity: warning
+    present_only: It compares two totals, which stay apart for as long as the queue is stopped.
     scope:
       device: l.name
     evidence:
@@ -328,6 +347,7 @@ findings:
     where: q.kind in ["tbf", "htb", "hfsc", "cbq", "cake", "netem", "police"]
     when: q.packets > 0 && q.overlimits >= 10 && q.overlimits * 10 >= q.packets
     severity: info
+    present_only: A shaper delays packets on purpose. Past drops are reported as `qdisc-drops`.
     scope:
       netns: q.netns
       device: q.device

@@ -18,6 +18,8 @@ findings:
     severity:
       critical: s.rate >= 1000.0
       else: warning
+    present_only: >-
+      A socket's owner is only looked up while it is dropping. Past drops are reported as `udp-receive-errors`.
     scope:
       netns: s.netns
       process: s.process
@@ -66,7 +68,6 @@ findings:
         run: "sysctl -w net.core.rmem_max={max(8388608, 2 * int(sysctl(s.netns, \"net.core.rmem_max\")))}"
     explains: [udp-receive-errors]
     looks_like:
-      - "Past drops are not reported. netdiag only reports this if the socket's drop counter rises during the check."
       - When the host runs out of UDP memory (udp_mem), sockets drop packets even if their own buffers are not full.
     sources:
       - /proc/net/udp and udp6 (last column); RcvbufErrors in /proc/net/snmp and snmp6
@@ -85,6 +86,12 @@ findings:
         ["UdpMemErrors", "Udp6MemErrors"].filter(name, name in counters.delta).map(name, counters.delta[name]).sum()
     when: double(errors) / tcp_ext.seconds >= params.many
     severity: warning
+    past:
+      count: errors
+      of: 'delta(id, "UdpInDatagrams") + ("Udp6InDatagrams" in counters.delta ? counters.delta["Udp6InDatagrams"] : 0)'
+      least: 20
+      say: '{count} UDP packets were dropped at full receive buffers{label == "host" ? "" : " in " + label}'
+      harm: 'UDP packets were dropped{label == "host" ? "" : label.size() < 17 ? " in " + label : " in a container"}'
     scope:
       netns: id
     evidence:

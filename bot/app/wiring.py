@@ -300,6 +300,7 @@ async def open_app(
         playbooks=playbooks,
         observer=observer,
         kubernetes=clusters,
+        history=journal.history,
         paths=PathService(listed, playbooks, observer, clock, settings.concurrency),
     )
     plans = FileSweepConfig(settings.own_files, inventory, playbooks, policy.policy)

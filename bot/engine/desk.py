@@ -39,6 +39,7 @@ from bot.engine.change.ask import list_targets
 from bot.engine.change.offers import propose_offers
 from bot.engine.change.path_remedy import add_flow_proposals, add_proposals
 from bot.engine.change.service import ChangeService
+from bot.engine.diagnosis.compare import recall_events
 from bot.engine.diagnosis.counts import QUESTIONS, count_host
 from bot.engine.diagnosis.observe import GLANCE, Observer, visit_hosts
 from bot.engine.diagnosis.pods import PODS_PROBES, build_pods_table
@@ -117,7 +118,7 @@ class DeskService:
                 report = await add_flow_proposals(self.remedy, report, paths.follower.answers, ask.actor, task.run)
             return report
 
-        hosts = await read_hosts(paths, task, tell, at_once=self.concurrency, each=each)
+        hosts = await read_hosts(paths, task, tell, at_once=self.concurrency, each=each, history=history)
         hosts = set_aside_on_hosts(task, hosts, silences, now)  # again, for the findings that compare hosts
         report = build_report(task, hosts, self.clock.now())
         await record_run(self.journal, ask, report)
@@ -125,7 +126,8 @@ class DeskService:
             await self.annals.answered(task, report)
             with suppress(JournalDown):
                 left = await read_still_open(self.annals.history, self.journal, hosts, checked_scope(task))
-                report = report.model_copy(update={"still_open": left})
+                recalled = await recall_events(self.annals.history, hosts, self.clock.now())
+                report = build_report(task, recalled, self.clock.now()).model_copy(update={"still_open": left})
         # Quoted lines are added last, so that nothing that is stored or posted has them.
         return add_quoted_lines(report, quotes) if ask.quote_logs else report
 

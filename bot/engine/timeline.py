@@ -64,6 +64,7 @@ class TimelineReader:
         names, (policy, fault) = await self._name_changes(logged, alone=len(known) == 1), self._read_policy()
         names = replace(names, findings={fault.id: fault.title for fault in faults})
         courses = [event for fault in faults for event in timeline_events.tell_fault(fault, since, end)]
+        past = await self.history.events(list(known), since=since)
         changes = await load_changes(self.history, self.journal, list(known), since)
         events: list[TimelineEvent] = [
             *(
@@ -72,6 +73,7 @@ class TimelineReader:
                 for event in timeline_events.list_config_events(host, found, end)
             ),
             *courses,
+            *(event for host, found in past.items() for event in timeline_events.list_past_events(host, found, end)),
             *timeline_events.tell_alerts(groups, known, since, end),
             *timeline_events.tell_gaps([run for run in held if self._swept(run.sweep, hosts)], end),
             *timeline_events.tell_log(logged, known, names, lambda key: _name_person(policy, key)),
@@ -178,7 +180,11 @@ class TimelineReader:
     def _list_forgotten(self, since: datetime, now: datetime, begins: datetime | None) -> Iterator[str]:
         if begins is not None and begins > since:
             yield f"the audit log starts at {format_utc(begins)}; there is no earlier data"
-        kept: Mapping[str, int] = {"resolved faults": self.retention.faults, "alerts": self.retention.fires}
+        kept: Mapping[str, int] = {
+            "resolved faults": self.retention.faults,
+            "events": self.retention.visits,
+            "alerts": self.retention.fires,
+        }
         for what, seconds in kept.items():
             if since < (end := now - timedelta(seconds=seconds)):
                 yield f"{what} from before {format_utc(end)} are no longer stored"

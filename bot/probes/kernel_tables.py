@@ -7,7 +7,9 @@ machine-wide, and are not read inside a container.
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Self
 
+from bot.core.visit.counters import MACHINE, CounterFacts, Increase, Totals, name_item
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Seconds
@@ -46,6 +48,8 @@ class Backlog(Facts):
     """Packets dropped because the queue was full (netdev_max_backlog)."""
     squeezed: int
     """Times that processing stopped with packets left because netdev_budget or netdev_budget_usecs ran out."""
+    value: dict[str, int] = {}  # noqa: RUF012 - pydantic copies defaults
+    """Totals of `processed`, `dropped` and `squeezed` since boot. They wrap around at 32 bits."""
 
 
 class OpenFiles(Facts):
@@ -57,7 +61,7 @@ class OpenFiles(Facts):
     """The limit, fs.file-max; root may exceed it. 9223372036854775807 means practically no limit."""
 
 
-class KernelTablesFacts(Facts):
+class KernelTablesFacts(CounterFacts):
     """Kernel tables and queues that all connections share."""
 
     seconds: Seconds[float]
@@ -77,6 +81,26 @@ class KernelTablesFacts(Facts):
     mem_available: Bytes[int]
     """Available memory in bytes (MemAvailable in /proc/meminfo); 0 if not reported."""
 
+    def list_totals(self) -> Totals:
+        return {
+            **{inode: table.value for inode, table in self.conntrack.items()},
+            **{name_item(MACHINE, name): table.value for name, table in self.neighbours.items()},
+            **{name_item(MACHINE, backlog.cpu): backlog.value for backlog in self.cpus},
+        }
+
+    def restate(self, increase: Increase) -> Self:
+        grown = increase.items
+        conntrack = {inode: table.restate(increase, inode) for inode, table in self.conntrack.items() if inode in grown}
+        neighbours = {name: one.restate(increase, name_item(MACHINE, name)) for name, one in self.neighbours.items()}
+        cpus = [
+            backlog.model_copy(update=counts)
+            for backlog in self.cpus
+            if (counts := grown[name_item(MACHINE, backlog.cpu)]).keys() == backlog.value.keys()
+        ]
+        return self.model_copy(
+            update={"seconds": increase.seconds, "conntrack": conntrack, "neighbours": neighbours, "cpus": cpus}
+        )
+
 
 GATHER = Gather(
     (
@@ -91,7 +115,8 @@ GATHER = Gather(
 _COUNT, _LIMIT = "net.netfilter.nf_conntrack_count", "net.netfilter.nf_conntrack_max"
 _FILE_NR = "/proc/sys/fs/file-nr"
 _TABLE = re.compile(r"/proc/(?:(\d{1,10})/)?net/(softnet_stat|stat/[a-z_]{1,30})")
-_PROCESSED, _DROPPED, _SQUEEZED, _CPU = 0, 1, 2, 12
+_BACKLOG_COLUMNS = ("processed", "dropped", "squeezed")
+_CPU = 12
 _WORD = 1 << 32
 
 
@@ -204,7 +229,8 @@ def compare_backlogs(before: Sequence[str], after: Sequence[str]) -> list[Backlo
         grown = [(value - was) % _WORD for value, was in zip(row, old[cpu], strict=True)]
         if max(grown) >= _WORD // 2:
             continue  # the counters were reset
-        found.append(Backlog(cpu=cpu, processed=grown[_PROCESSED], dropped=grown[_DROPPED], squeezed=grown[_SQUEEZED]))
+        counts, totals = (dict(zip(_BACKLOG_COLUMNS, numbers, strict=True)) for numbers in (grown, row))
+        found.append(Backlog(cpu=cpu, value=totals, **counts))
     return found
 
 
@@ -214,7 +240,7 @@ def _parse_cpus(rows: Sequence[str]) -> dict[int, Sequence[int]]:
         raise ParseError(f"expected nine or more columns of softnet_stat, got {rows[0][:60]!r}")
     numbers = _parse_hexadecimals(rows, size)
     return {
-        numbers[at + _CPU] if size > _CPU else at // size: numbers[at : at + _SQUEEZED + 1]
+        numbers[at + _CPU] if size > _CPU else at // size: numbers[at : at + len(_BACKLOG_COLUMNS)]
         for at in range(0, len(numbers), size or 1)
     }
 

@@ -8,8 +8,10 @@ import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Self
 
 from bot.core.text import sanitize_text
+from bot.core.visit.counters import MACHINE, CounterFacts, Increase, Totals, name_item
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Megabits, PerSecond, Seconds
@@ -73,7 +75,7 @@ class Link(Facts):
     """The physical interface that a VXLAN is bound to; empty if there is none, and before Linux 5.4."""
 
 
-class LinksFacts(Facts):
+class LinksFacts(CounterFacts):
     """Interfaces of the host's own network namespace."""
 
     seconds: Seconds[float]
@@ -83,6 +85,30 @@ class LinksFacts(Facts):
     mss_clamped: bool | None = None
     """Whether a firewall rule clamps the TCP MSS (TCPMSS, maxseg). Null unless a software interface has a larger MTU
     than the interface of the default route."""
+
+    def list_totals(self) -> Totals:
+        return {
+            name_item(MACHINE, link.index): {
+                **link.value,
+                "carrier_changes": link.carrier_changes or 0,
+                "tx_timeouts": link.tx_timeouts,
+            }
+            for link in self.links
+        }
+
+    def restate(self, increase: Increase) -> Self:
+        links = []
+        for link in self.links:
+            item = name_item(MACHINE, link.index)
+            grown = increase.items[item]
+            restated = {
+                "delta": grown,
+                "rate": increase.compute_rates(item),
+                "carrier_flaps": grown.get("carrier_changes", 0),
+                "tx_timeouts_new": grown.get("tx_timeouts", 0),
+            }
+            links.append(link.model_copy(update=restated))
+        return self.model_copy(update={"seconds": increase.seconds, "links": links})
 
 
 _AT = "/sys/class/net/"

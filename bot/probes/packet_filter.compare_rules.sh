@@ -1,13 +1,15 @@
 # Prints the firewall rules whose drop counters are rising, and the container flows that conntrack never saw.
 #
 # The rules themselves come last, for the evaluator. Counters are compared here, which works for any number of rules.
+# If nothing is being lost now, it only prints the totals, for the next visit to compare with.
 
 # shellcheck disable=SC2034 # read by other parts of the program: within, families
 # shellcheck disable=SC2086 # split into words on purpose
-kinds=' ' guests= within= families= losing=; set -- $PLAN
+kinds=' ' guests= within= families= losing= filter_only=; set -- $PLAN
 [ "${1-}" != closed ] || { echo 'failed the packet filter'; exit 0; }
 while [ $# -gt 0 ]; do
   case $1 in
+    totals) filter_only=1; shift ;;
     guest) guests="$guests$2 $3 "; shift 3 ;;
     family) families="$families $2" losing="$losing $2"; shift 2 ;;
     also) families="$families $2"; shift 2 ;;
@@ -16,31 +18,42 @@ while [ $# -gt 0 ]; do
 done
 ! has_nf_tables || kinds="$kinds""nft "
 [ "$kinds" != ' ' ] || exit 0
+compare_rules() {
+  awk -v most="$MAX_TOTALS" "$PARSE_RULES"'
+  function tail(count) { return substr(count, length(count) > 15 ? length(count) - 14 : 1) + 0 }
+  function deny(count, text,   key, place) {
+    if (count == "-" && text ~ /ct state invalid/) return # matches stray packets of closed connections
+    place = tool SUBSEP table SUBSEP chain
+    key = tool "\t" table "\t" chain "\t" text; key = key "\t" seen[pass, key]++
+    if (pass && count + 0 > 0) { total[++totals] = count; total_at[totals] = place; total_rule[totals] = text }
+    if (!pass) { before[key] = count; return }
+    if (count != "-") {
+      if (!(key in before) || tail(count) <= tail(before[key])) return
+      count = sprintf("%.0f", tail(count) - tail(before[key]))
+    }
+    found[++n] = count; at[n] = place; rule[n] = text
+  }
+  function show(word, count, place, text,   part) {
+    split(place, part, SUBSEP)
+    print word "\t" count "\t" part[1] "\t" part[2] "\t" part[3] "\t" hooks(place, 0) "\t" text
+  }
+  END {
+    print "seconds " seconds; for (k in answers) print "answers\t" k
+    for (k = 1; k <= n; k++) show("deny", found[k], at[k], rule[k])
+    for (k = 1; k <= totals && k <= most; k++) show("total", total[k], total_at[k], total_rule[k])
+  }'
+}
+if [ -n "$filter_only" ]; then
+  { echo again; dump; } 2>/dev/null | compare_rules | grep '^total'
+  exit 0
+fi
 list_recent() { cat /proc/net/xt_recent/* 2>/dev/null | head -n 1000; }
 read -r began rest </proc/uptime; first=$(dump 2>/dev/null); recent=$(list_recent); sleep 1.5 || sleep 2
 read -r ended rest </proc/uptime; second=$(dump 2>/dev/null)
 # the sources that a `recent` rule saw in between, each with the number of its stored hits
 { echo "$recent"; echo again; list_recent; } |
   awk '$1 == "again" { again = 1 } !again { old[$0] } /^src=/ && !($0 in old) { print "recent", substr($1, 5), NF - 7 }'
-denials=$(printf '%s\n' "$first" again "$second" "between $began $ended" | awk "$PARSE_RULES"'
-  function tail(count) { return substr(count, length(count) > 15 ? length(count) - 14 : 1) + 0 }
-  function deny(count, text,   key) {
-    if (count == "-" && text ~ /ct state invalid/) return # matches stray packets of closed connections
-    key = tool "\t" table "\t" chain "\t" text; key = key "\t" seen[pass, key]++
-    if (!pass) { before[key] = count; return }
-    if (count != "-") {
-      if (!(key in before) || tail(count) <= tail(before[key])) return
-      count = sprintf("%.0f", tail(count) - tail(before[key]))
-    }
-    found[++n] = count; at[n] = tool SUBSEP table SUBSEP chain; rule[n] = text
-  }
-  END {
-    print "seconds " seconds; for (k in answers) print "answers\t" k
-    for (k = 1; k <= n; k++) {
-      split(at[k], part, SUBSEP)
-      print "deny\t" found[k] "\t" part[1] "\t" part[2] "\t" part[3] "\t" hooks(at[k], 0) "\t" rule[k]
-    }
-  }')
+denials=$(printf '%s\n' "$first" again "$second" "between $began $ended" | compare_rules)
 printf '%s\n' "$denials"
 # a denial of forwarded packets matters if NAT was leading them to a container's listener
 case $denials in *"deny	"*forward*) case $second in *DNAT* | *dnat*) awk -v guests="$guests" "$LIST_SERVED" ;; esac ;; esac

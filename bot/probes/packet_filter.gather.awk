@@ -2,7 +2,8 @@
 #
 # IPVS takes packets out of the IP layer, which looks like a loss, so IPVS directors are skipped.
 
-function packet_filter(   k, word, tools, path, now, line, before, user, lost, unsent, bridged, deaf) {
+function packet_filter(   k, word, tools, path, now, line, before, user, lost, unsent, bridged, deaf,
+    ever4, ever6) {
   tools = (ROWS["/proc/net/ip_tables_names"] ? " ip" : "") (ROWS["/proc/net/ip6_tables_names"] ? " ip6" : "")
   # only root can list the tables, but any user can read the loss counters
   while ((getline line <"/proc/self/status") > 0) if (line ~ /^Uid:/ && split(line, word)) user = word[3]
@@ -30,16 +31,27 @@ function packet_filter(   k, word, tools, path, now, line, before, user, lost, u
     return
   }
   for (k = 1; k <= LINES && !before; k++) before = split(CARRIED[k], word) == 7 && word[1] == "undelivered"
+  ever4 = packet_filter_more(now[1]) + packet_filter_more(now[2] + 0)
+  ever6 = packet_filter_more(now[3]) + packet_filter_more(now[4] + 0)
   for (k = 1; k <= 6; k++) now[k] = before ? packet_filter_more(now[k] - word[k + 1]) : 0
   # if neighbor solicitations are denied, multicast is all that arrives
   deaf = now[5] >= 2 && !now[6] && tools != " closed"
   deaf = deaf && file_text("/proc/net/if_inet6") ~ /\n[0-9a-f]+ [0-9a-f]+ [0-9a-f]+ 00 /
   unsent = now[2] + now[4]; lost = now[1] + now[3] + unsent
   say(sprintf("lost %.0f %.0f", lost, unsent) bridged)
+  say(sprintf("ever %.0f", ever4 + ever6))
+  ever4 = ever4 >= PACKET_FILTER_MIN_EVER; ever6 = ever6 >= PACKET_FILTER_MIN_EVER
   if (lost >= 3) carry("swallowed")
-  if (lost < PACKET_FILTER_MIN_LOST && bridged == "" && !deaf) return
+  if (lost < PACKET_FILTER_MIN_LOST && bridged == "" && !deaf) {
+    # nothing is being lost now, but the next visit compares the totals of the rules
+    line = (ever4 ? " also ip" : "") (ever6 ? " also ip6" : "")
+    if (line != "" && tools != " closed") ask("totals" tools line)
+    return
+  }
   line = (now[1] + now[2] || bridged != "" ? " family ip" : "") (now[3] + now[4] ? " family ip6" : "")
-  ask(substr(tools line (deaf && line !~ /6/ ? " also ip6" : ""), 2))
+  if (ever4 && line !~ / ip( |$)/) line = line " also ip"
+  if ((deaf || ever6) && line !~ /6/) line = line " also ip6"
+  ask(substr(tools line, 2))
   for (k = 1; k <= SPACES; k++) if (k != OWN) ask("guest " ID[k] " " PID[k])
 }
 # A frame that br_netfilter drops never reaches the IP layer, so this compares what enters each bridge with what leaves.

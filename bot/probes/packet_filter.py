@@ -1,7 +1,8 @@
 """Finds the iptables and nftables rules in the host's network namespace that are dropping or rejecting packets.
 
 Listing all rules is expensive and can load kernel modules, so it only happens if rules are loaded and the IP layer lost
-packets without counting a reason. The rules are then read twice, to find the counters that rose.
+packets without counting a reason. The rules are then read twice, to find the counters that rose. If packets were only
+lost earlier, they are read once, for the totals that are compared between visits.
 
 Firewalls deny unsolicited traffic all the time, so the probe also looks for affected guests: the namespaces that use
 this host as their gateway. A guest's connection that is missing from the conntrack table was blocked here.
@@ -12,6 +13,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from ipaddress import ip_address, ip_interface
+from typing import Self
 
 from pydantic import Field
 
@@ -19,6 +21,7 @@ from bot.core.firewall.decision import parse_ruleset
 from bot.core.firewall.rules import find_owner, find_service
 from bot.core.path.internal import is_internal
 from bot.core.text import sanitize_text
+from bot.core.visit.counters import MACHINE, CounterFacts, Increase, Totals, name_item
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
@@ -39,6 +42,12 @@ from bot.probes.tcp_ext import TcpExtFacts
 
 SHOWN = 30
 MIN_LOST = 2
+MIN_EVER = 10
+"""The totals of the rules are read once this many packets have been lost since boot."""
+MAX_TOTALS = 200
+_SURGE_PARTS = 5
+"""A packet per second or more is a surge if it adds a fifth to the rule's total."""
+_LOST = name_item(MACHINE, "lost")
 
 
 class Denial(Facts):
@@ -70,9 +79,21 @@ class Denial(Facts):
     """Address family of its table: "ipv4" or "ipv6"; empty if the table handles both."""
     neighbor_discovery: bool = False
     """Whether it denies IPv6 neighbor discovery, without which no IPv6 traffic reaches the host."""
+    ports: list[int] = Field(default=[])
+    """The single destination ports that the rule names."""
+    surge: bool = False
+    """Only between visits: whether it denied far more than is usual for it, going by its earlier total."""
+
+    def name_item(self) -> str:
+        return name_item(MACHINE, self.tool, self.table, self.chain, self.rule)
+
+    def restate(self, packets: int, seconds: float) -> Self:
+        before = (self.packets or 0) - packets
+        surge = packets > before or (packets >= seconds and _SURGE_PARTS * packets > before)
+        return self.model_copy(update={"packets": packets, "surge": surge})
 
 
-class PacketFilterFacts(Facts):
+class PacketFilterFacts(CounterFacts):
     """Traffic that the firewall is denying in the host's network namespace."""
 
     looked: bool
@@ -105,12 +126,31 @@ class PacketFilterFacts(Facts):
     """A bridge that lost a quarter of its traffic while br_netfilter was on; empty if there is none."""
     blocked_forwards: list[BlockedForward] = Field(default=[])
     """Listeners that NAT forwards a port of the host to, and whose clients are all denied afterwards."""
+    lost_ever: int | None = None
+    """The total of `lost` since boot; null on IPVS directors and from older gates."""
+    totals: list[Denial] = Field(default=[])
+    """Rules that have ever denied a packet, with their totals as `packets`; at most 200."""
+
+    def list_totals(self) -> Totals:
+        lost = {} if self.lost_ever is None else {"packets": self.lost_ever}
+        return {_LOST: lost} | {rule.name_item(): {"packets": rule.packets or 0} for rule in self.totals}
+
+    def restate(self, increase: Increase) -> Self:
+        lost = increase.items[_LOST].get("packets", 0)
+        grown = [(rule, increase.items[rule.name_item()].get("packets", 0)) for rule in self.totals]
+        # A rule that the earlier visit did not list seems to be new. It is not, if it denied more than was lost.
+        denials = [rule.restate(packets, increase.seconds) for rule, packets in grown if 0 < packets <= 2 * lost]
+        denials.sort(key=lambda rule: -(rule.packets or 0))
+        restated = {"lost": lost, "seconds": increase.seconds, "denials": denials}
+        return self.model_copy(update={**restated, "blocked": [], "blocked_forwards": []})
 
 
 _BRIDGES = ("/proc/net/dev", "/sys/class/net/*/master/uevent")
 GATHER = Gather(
     ("/proc/net/ip_tables_names", "/proc/net/ip6_tables_names", *_BRIDGES),
-    awk=read_script(__name__, "packet_filter.gather.awk", PACKET_FILTER_MIN_LOST=MIN_LOST),
+    awk=read_script(
+        __name__, "packet_filter.gather.awk", PACKET_FILTER_MIN_LOST=MIN_LOST, PACKET_FILTER_MIN_EVER=MIN_EVER
+    ),
 )
 
 SCRIPT = (
@@ -125,14 +165,16 @@ SCRIPT = (
         LIST_SERVED=read_script(__name__, "packet_filter.list_served.awk", MAX_GUESTS=50),
         MAX_RULE_BYTES=150_000,
         MAX_TRACKED=5000,
+        MAX_TOTALS=MAX_TOTALS,
     )
 )
 
 _DENIAL = re.compile(
-    r"deny\t(-|\d{1,20})\t([\w-]{1,20})\t([^\t]{1,200})\t([^\t]{1,200})\t([a-z ]{0,2000})\t(.{1,4000})"
+    r"(?:deny|total)\t(-|\d{1,20})\t([\w-]{1,20})\t([^\t]{1,200})\t([^\t]{1,200})\t([a-z ]{0,2000})\t(.{1,4000})"
 )
 _STOPPED = re.compile(r"stopped (\d{1,20}) (tcp|udp) src=([\da-f.:]{7,39}) dst=([\da-f.:]{7,39}) sport=\d+ dport=\d+")
 _SINGLE_SOURCE = re.compile(r"(?<!! )(?:-s|ip6? saddr) ([\da-f.:]+)(?:/32|/128)? ")
+_PORTS = re.compile(r"(?<!! )(?:--dports?|dport) (\d[\d,:-]*|\{[^}]*\})")
 _DENYING = re.compile(r"\b(drop|reject)\b", re.IGNORECASE)
 
 
@@ -143,6 +185,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
     lost = re.fullmatch(r"lost (\d{1,20}) (\d{1,20})(?: (\S{1,64}))?", head)
     if lost is None:
         raise ParseError(f"expected what the IP layer lost, got {head[:60]!r}")
+    lost_ever, totals, lines = _split_totals(lines)
     end = next((at for at, line in enumerate(lines) if line.startswith("rules ")), len(lines))
     parsed = _parse_rules(lines[:end])
     if lines and not any(line.startswith("tool ") for line in lines[:end]):
@@ -191,7 +234,26 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
         blocked=blocked,
         blocked_forwards=forwards[:SHOWN] if is_losing else [],
         lossy_bridge=sanitize_text(lost[3] or "", 40),
+        lost_ever=lost_ever,
+        totals=totals,
     )
+
+
+def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[Denial], list[str]]:
+    """Return the packets lost since boot, the totals of the rules, and the other lines. Equal rules are summed."""
+    lost_ever, rest = None, []
+    totals: dict[str, Denial] = {}
+    for line in lines:
+        if ever := re.fullmatch(r"ever (\d{1,20})", line):
+            lost_ever = parse_number(ever[1])
+        elif not line.startswith("total\t"):
+            rest.append(line)
+        elif (found := _DENIAL.fullmatch(line)) and _DENYING.search(found[6]):
+            rule = _build_denial(found)
+            same = totals.get(rule.name_item())
+            packets = (rule.packets or 0) + (same.packets or 0 if same else 0)
+            totals[rule.name_item()] = rule.model_copy(update={"packets": packets})
+    return lost_ever, list(totals.values()), rest if any(map(str.strip, rest)) else []
 
 
 @dataclass(slots=True)
@@ -291,7 +353,14 @@ def _build_denial(found: "re.Match[str]") -> Denial:
         service=find_service(rule.partition('--comment "')[2])[:130] if " has no " in rule else "",
         client=source[1] if source and is_internal(source[1]) else "",
         family=_find_family(f"{tool} {table}"),
+        ports=_list_ports(rule),
     )
+
+
+def _list_ports(rule: str) -> list[int]:
+    named = _PORTS.search(rule)
+    words = re.split(r"[{}, ]+", named[1]) if named else []
+    return [int(word) for word in words if re.fullmatch(r"[0-9]{1,5}", word)][:SHOWN]
 
 
 PROBE = Probe(

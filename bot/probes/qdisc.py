@@ -5,11 +5,13 @@ It parses the text output of `tc`. The JSON output needs iproute2 4.17, is a thi
 
 import re
 from collections.abc import Mapping, Sequence
+from typing import Self
 
 from pydantic import Field
 
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import Facts, JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling, Scope
+from bot.core.visit.counters import CounterFacts, Increase, Totals, name_item
+from bot.core.visit.probe import JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling, Scope
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._text import (
@@ -68,9 +70,14 @@ class Qdisc(InNamespace):
     """Whether its interface has carrier; null when unknown."""
     ancestors: list[str] = Field(default_factory=list)
     """Kinds of the qdiscs above it, its parent first, such as "htb". The kernel's default mq is left out."""
+    packets_ever: int = 0
+    """Packets sent since the qdisc was created."""
+
+    def name_item(self) -> str:
+        return name_item(self.netns, self.device, self.parent, self.handle, self.kind)
 
 
-class QdiscFacts(Facts):
+class QdiscFacts(CounterFacts):
     """Qdiscs that hold packets."""
 
     seconds: Seconds[float]
@@ -81,6 +88,21 @@ class QdiscFacts(Facts):
     """Qdiscs that existed for the whole visit, the longest queue first."""
     default_kind: str = ""
     """The default qdisc for new interfaces (net.core.default_qdisc); empty in a container, which cannot read it."""
+
+    def list_totals(self) -> Totals:
+        queues = {
+            queue.name_item(): {"packets": queue.packets_ever, "drops": queue.drops_ever} for queue in self.queues
+        }
+        # An empty item records that a namespace was read, so that a qdisc that appears there later counts as new.
+        return {netns: {} for netns in self.entered} | queues
+
+    def restate(self, increase: Increase) -> Self:
+        queues = [
+            queue.model_copy(update=counts)
+            for queue in self.queues
+            if (counts := increase.items.get(queue.name_item(), {})).keys() == {"packets", "drops"}
+        ]
+        return self.model_copy(update={"seconds": increase.seconds, "queues": queues})
 
 
 SCRIPT = read_script(__name__, "qdisc.show.sh")
@@ -195,6 +217,7 @@ def _build_qdisc(
         drops=grown("drops"),
         overlimits=grown("overlimits"),
         requeues=grown("requeues"),
+        packets_ever=parse_number(row["packets"]),
         drops_ever=parse_number(row["drops"]),
         driver=link.driver if link is not None else "",
         carrier=link.carrier if link is not None else None,

@@ -5,8 +5,9 @@ TCP counters cover both address families and keep the kernel's names. The others
 
 import re
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, ClassVar, Self
 
+from bot.core.visit.counters import CounterFacts, Increase, Totals, subtract_counter
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import PerSecond, Seconds
@@ -31,8 +32,6 @@ SIX = (
     "Udp6OutDatagrams", "Udp6InCsumErrors",
 )  # fmt: skip
 """The counters that are read from snmp6, which has about a hundred."""
-_WORD = 1 << 32
-_NEAR = 1 << 28
 
 
 class Counters(Facts):
@@ -46,14 +45,29 @@ class Counters(Facts):
     rate: PerSecond[dict[str, float]]
     """Increase per second, by the host's clock."""
 
+    def restate(self, increase: Increase, item: str) -> Self:
+        return self.model_copy(update={"delta": increase.items[item], "rate": increase.compute_rates(item)})
 
-class TcpExtFacts(Facts):
+
+class TcpExtFacts(CounterFacts):
     """Protocol counters by namespace."""
 
     seconds: Seconds[float]
     """Seconds between the first and the last reading, by the host's clock."""
     namespaces: dict[str, Counters]
     """Counters by namespace id. A namespace that did not exist for the whole visit is left out."""
+
+    fixed_counters: ClassVar[bool] = True
+
+    def list_totals(self) -> Totals:
+        return {
+            inode: {name: value for name, value in counters.value.items() if name not in _GAUGES}
+            for inode, counters in self.namespaces.items()
+        }
+
+    def restate(self, increase: Increase) -> Self:
+        namespaces = {inode: self.namespaces[inode].restate(increase, inode) for inode in increase.items}
+        return self.model_copy(update={"seconds": increase.seconds, "namespaces": namespaces})
 
 
 GATHER = Gather((), awk=read_script(__name__, "tcp_ext.gather.awk", TCP_EXT_IPV6_COUNTERS=" ".join(SIX)))
@@ -84,12 +98,8 @@ def measure_growth(before: Mapping[str, int], after: Mapping[str, int], seconds:
     """Return each counter's value, increase and rate. One that fell was reset, unless it wrapped at 32 bits."""
     delta = {}
     for name, value in after.items():
-        if name in before and name not in _GAUGES:
-            grown = value - before[name]
-            if grown < 0 and _WORD - _NEAR <= before[name] < _WORD and value < _NEAR:
-                grown += _WORD
-            if grown >= 0:
-                delta[name] = grown
+        if name in before and name not in _GAUGES and (grown := subtract_counter(value, before[name])) is not None:
+            delta[name] = grown
     rate = {name: round(grown / seconds, 3) if grown else 0.0 for name, grown in delta.items()}
     return {"value": dict(after), "delta": delta, "rate": rate}
 

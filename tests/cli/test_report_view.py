@@ -47,7 +47,8 @@ SIXTY = tuple(f"check-{n}" for n in range(60))
 
 def test_a_healthy_host_is_one_short_line_and_what_was_checked_is_told_if_wanted() -> None:
     made = report(host(healthy=SIXTY), playbooks=TWENTY)
-    line, offer = printed(made).splitlines()
+    line, covered, offer = printed(made).splitlines()
+    assert covered == "  No problems now; there is no earlier check."
     assert offer.endswith("netdiag run node-3 --for 2m")
     assert line.split() == ["✔", "ok", "node-3", "60", "checks,", "all", "passed,", "1.9", "s"]
     assert printed(made, whole=True).splitlines()[1].strip().startswith("checked: book-0, book-1")
@@ -56,7 +57,7 @@ def test_a_healthy_host_is_one_short_line_and_what_was_checked_is_told_if_wanted
 def test_what_packs_change_is_told_and_what_is_off_is_not_healthy() -> None:
     tuned = {"vrrp-moved": "off", "conntrack-full": "info", "conntrack.filled": 0.95}
     made = report(host(healthy=SIXTY)).model_copy(update={"tuned": tuned, "replaced": {"dns": "playbooks/dns.yaml"}})
-    assert printed(made).splitlines()[1:-1] == [
+    assert printed(made).splitlines()[2:-1] == [
         f"· {phrases.SWITCHED_OFF}: vrrp-moved",
         "· tuned: conntrack-full info, conntrack.filled 0.95",
         "· overridden by your playbooks: dns",

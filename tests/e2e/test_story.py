@@ -1,6 +1,8 @@
 """The story in a browser: ask, refused self-approval, approval by another, the kernel changed, the cure proved."""
 
+import json
 import re
+import shlex
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -8,6 +10,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Locator, Page, ViewportSize, expect, sync_playwright
 
+from netdiag_demo.fleet.disk import find_python
 from tests import phrases
 from tests.conftest import CHROMIUM, find_chromium
 from tests.e2e.conftest import Demo
@@ -182,3 +185,48 @@ def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: De
     assert verdict.returncode == 0, verdict.stdout + verdict.stderr
     again = demo.netdiag("run", "node-3", "listen-queue")
     assert again.returncode == 0, again.stdout + again.stderr
+
+
+STALL = """
+import os, signal, socket, time
+server = int(open("/run/api.pid").read())
+os.kill(server, signal.SIGSTOP)
+clients = [socket.socket() for _ in range(800)]
+for client in clients:
+    client.setblocking(False)
+    client.connect_ex(("127.0.0.1", 8080))
+time.sleep(2)
+for client in clients:
+    client.close()
+os.kill(server, signal.SIGCONT)
+time.sleep(5)
+"""
+"""Stops node-2's server while more clients arrive than its queue holds, and waits until all of that is over."""
+
+
+def test_a_stall_that_is_over_is_explained_and_stays_in_the_history(page: Page, demo: Demo, shots: Path | None) -> None:
+    log = page.get_by_role("log", name="Messages in").locator("[data-ts]")
+    act_as(page, "Alice Moreau")
+    ask(page, "/netdiag node-2")
+    expect(log.filter(has_text="node-2 is healthy")).to_be_visible(timeout=SLOW)
+    demo.ssh("node-2", f"sudo -n sh -c {shlex.quote(shlex.join([find_python(), '-I', '-S', '-c', STALL]))}")
+
+    # The demo's sweep may find the event first. It is then shown beside the verdict.
+    ask(page, "/netdiag node-2")
+    dropped = re.compile(r"api dropped \d+ packets at a full accept queue on 0.0.0.0:8080 \(limit 511\)")
+    answer = log.filter(has_text=dropped).filter(has_text="Requested by").last
+    expect(answer).to_be_visible(timeout=SLOW)
+    see_on_phone(page, shots, "6-event", answer)
+
+    ask(page, "/netdiag node-2")
+    earlier = log.filter(has_text="No new problems now, or since the last check").last
+    expect(earlier).to_contain_text(dropped, timeout=SLOW)
+    see_on_phone(page, shots, "7-earlier-event", earlier)
+
+    ask(page, "/netdiag history node-2")
+    expect(log.filter(has_text="Diagnoses").last).to_contain_text(dropped, timeout=SLOW)
+    expect(log.last.get_by_role("img", name="node-2")).to_be_visible(timeout=SLOW)
+    if shots:
+        page.screenshot(path=shots / "8-history.png")
+    history = json.loads(demo.netdiag("history", "node-2", "--measure", "listen-overflows", "--format", "json").stdout)
+    assert any(mean > 0 for _, _, _, mean, _ in history["hosts"][0]["measures"][0]["points"])

@@ -8,7 +8,8 @@ from typing import Any
 from bot.adapters.store.times import from_microseconds, to_microseconds
 from bot.core.faults.fault import ENDED_STAGES, Fault, fault_end, merge_notified
 from bot.core.faults.silence import Silence
-from bot.core.report.report import HostReport
+from bot.core.report.events import MAX_EVENTS, list_events_to_keep
+from bot.core.report.report import Finding, HostReport
 from bot.core.sweep.channel_state import mark_notified, remaining_notifications, undo_notified
 from bot.core.sweep.digest import Digest, FaultNotification
 from bot.core.sweep.run import ACTIVE_PHASES, RunPhase, SweepRun, resolve_claim
@@ -32,6 +33,7 @@ from bot.core.trends.retention import (
     is_workload,
     visit_points,
 )
+from bot.core.visit.totals import MAX_TOTALS, SWEEP_KEY, TOTALS_KEPT_FOR, PackedTotals
 from bot.engine.ports.store import JournalDown, VisitResults
 from tests.fakes.journal import MemoryJournal
 
@@ -57,6 +59,9 @@ class MemoryHistory:
         self.seen: dict[str, datetime] = {}
         self.kernel: dict[str, StoredSettings] = {}
         self.changed: dict[str, list[ConfigChange]] = {}
+        self.counters: dict[Key, tuple[datetime, PackedTotals]] = {}
+        self.happened: dict[tuple[datetime, str, str], Finding] = {}
+        """Events by (end, host, fingerprint)."""
         self.learnt: dict[Key, Baseline] = {}
         self.hushed: dict[str, Silence] = {}
         self.paused: dict[str, Pause] = {}
@@ -144,6 +149,11 @@ class MemoryHistory:
         for host in visited.hosts:
             reason = host.failure.reason if host.failure else ""
             self.visits[visited.sweep, at, visited.run, host.host] = (host.status.value, reason)
+            if host.totals:
+                self._keep_totals(host.host, host.totals, at)
+            for period, event in list_events_to_keep(host):
+                self.happened[period.end, host.host, event.fingerprint] = event
+                _drop(self.happened, sorted(key for key in self.happened if key[1] == host.host)[:-MAX_EVENTS])
         self._record(visited.hosts, at)
         self.known.update({(fault.host, fault.fingerprint): self._kept(fault, told=told) for fault in visited.faults})
 
@@ -258,6 +268,28 @@ class MemoryHistory:
         self._up()
         return {host: found for host, found in self.changed.items() if host in hosts and found[-1].at >= since}
 
+    async def totals(self, host: str) -> Sequence[PackedTotals]:
+        self._up()
+        return [totals for (name, _), (_, totals) in self.counters.items() if name == host]
+
+    async def put_totals(self, host: str, totals: PackedTotals, at: datetime) -> None:
+        self._up()
+        self._keep_totals(host, totals, at)
+
+    def _keep_totals(self, host: str, totals: PackedTotals, at: datetime) -> None:
+        self.counters[host, totals.key] = at, totals
+        own = [key for key in self.counters if key[0] == host]
+        own.sort(key=lambda key: (key[1].startswith(SWEEP_KEY), self.counters[key][0]))
+        _drop(self.counters, own[:-MAX_TOTALS])
+
+    async def events(self, hosts: Sequence[str], *, since: datetime) -> Mapping[str, Sequence[Finding]]:
+        self._up()
+        found: dict[str, list[Finding]] = {}
+        for (end, host, _), event in sorted(self.happened.items()):
+            if host in hosts and end >= since:
+                found.setdefault(host, []).append(event)
+        return found
+
     async def norms(self, subjects: Sequence[str]) -> Sequence[Baseline]:
         self._up()
         return [norm for (subject, _), norm in sorted(self.learnt.items()) if subject in subjects]
@@ -308,6 +340,8 @@ class MemoryHistory:
         drop("silences", self.hushed, lambda _, silence: silence.until < year)
         drop("pauses", self.paused, lambda _, pause: pause.until < year)
         drop("norms", self.learnt, lambda _, norm: norm.learnt < now - _seconds(keep.daily))
+        drop("counters", self.counters, lambda _, kept: kept[0] < now - TOTALS_KEPT_FOR)
+        gone["counters"] += _drop(self.happened, [key for key in self.happened if key[0] < now - _seconds(keep.visits)])
         drop("settings", self.seen, lambda _, at: at < year)
         _drop(self.kernel, [key for key in self.kernel if key not in self.seen])
         gone["settings"] += _drop(

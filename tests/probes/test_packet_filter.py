@@ -10,7 +10,7 @@ import pytest
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
-from bot.probes.packet_filter import PacketFilterFacts
+from bot.probes.packet_filter import MIN_EVER, PacketFilterFacts
 from tests.core.firewall.lab import build_lab
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("nft"), reason="needs root and nft")
@@ -19,14 +19,18 @@ NATIVE = "nft 'add table ip filter; add chain ip filter in {{ type filter hook i
 FIREWALLD = f"nft -f {os.path.dirname(__file__)}/../core/firewall/rules/firewalld.rules"
 
 
-def visit_during_connections(awk: str, rules: str, to: str) -> tuple[PacketFilterFacts, int]:
+def select_awk(awk: str) -> str:
+    """The command for a shell that uses this awk."""
     if not (path := shutil.which(awk)):
         pytest.skip(f"needs {awk}")
-    probes = with_dependencies(["packet_filter"], catalog())
     # a PID namespace of its own hides the machine's other network namespaces
-    shell = (
+    return (
         f"mkdir /run/bin; ln -s {path} /run/bin/awk; mount --bind /run/bin /usr/local/sbin; unshare -pf --mount-proc sh"
     )
+
+
+def visit_during_connections(awk: str, rules: str, to: str) -> tuple[PacketFilterFacts, int]:
+    probes, shell = with_dependencies(["packet_filter"], catalog()), select_awk(awk)
     with build_lab() as lab, ThreadPoolExecutor(1) as thread:
         lab.run("firewall", rules)
         visit = thread.submit(lab.run, "firewall", shell, compose_program(probes, nonce=NONCE, window=0.5))
@@ -63,3 +67,30 @@ def test_the_denying_rule_is_found(awk: str, rules: str, to: str, chain: str, co
 def test_accepted_ipv6_traffic_is_not_taken_for_a_loss(to: str) -> None:
     facts, _ = visit_during_connections("mawk", "ip6tables-nft -A INPUT -p tcp --dport 23 -j DROP", to)
     assert not facts.looked
+
+
+@pytest.mark.parametrize(
+    ("awk", "rules"),
+    [
+        ("mawk", "iptables-nft -A INPUT -p tcp -m multiport --dports 80,8000:8100 -j DROP"),
+        ("gawk", "iptables-legacy -A INPUT -p tcp --dport 80 -j DROP"),
+        ("busybox", NATIVE.format("tcp dport 80 counter drop")),
+    ],
+    ids=["iptables-nft", "iptables-legacy", "native-table"],
+)
+def test_the_totals_of_a_rule_are_read_after_it_has_stopped_denying(awk: str, rules: str) -> None:
+    probes = with_dependencies(["packet_filter"], catalog())
+    with build_lab() as lab:
+        lab.run("firewall", rules)
+        for _ in range(2 * MIN_EVER):
+            lab.connect("client", "10.7.1.1", 80, patience=0.02)
+        printed = lab.run("firewall", select_awk(awk), compose_program(probes, nonce=NONCE, window=0.5))
+    outcome = parse_output(printed.encode(), probes, nonce=NONCE, root=True)["packet_filter"]
+    assert isinstance(outcome, tuple), outcome
+    facts = outcome[-1]
+    assert isinstance(facts, PacketFilterFacts)
+    (rule,) = facts.totals
+    assert (facts.denials, rule.hooks, rule.ports) == ([], ["input"], [80])
+    assert facts.lost_ever == rule.packets
+    assert rule.packets is not None
+    assert rule.packets >= 2 * MIN_EVER

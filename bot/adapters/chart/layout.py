@@ -12,6 +12,8 @@ from bot.core.trends.history import MeasureCurve
 ROWS = 12
 SWEEPS = 14
 CURVES = 5
+DROPS_RANK = 0.5
+"""A drop rate has no limit. If it is not zero, it ranks like a measure that is half full."""
 PACKED = 5_000
 """Maximum number of squares. Further hosts are only counted."""
 
@@ -92,7 +94,8 @@ def choose_curves(curves: Sequence[MeasureCurve]) -> Sequence[MeasureCurve]:
         high = max(point.high for point in curve.points)
         low = min(point.low for point in curve.points)
         limit = curve.points[-1].limit
-        return (-(high / limit) if limit else 0.0, -(high - low) / (abs(high) or 1.0))
+        filled = high / limit if limit else DROPS_RANK if curve.unit == "1/s" and high else 0.0
+        return (-filled, -(high - low) / (abs(high) or 1.0))
 
     alive = [curve for curve in curves if any(point.low or point.high for point in curve.points)]
     ordered = sorted(alive or [curve for curve in curves if curve.points], key=weight)

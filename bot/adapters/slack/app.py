@@ -148,6 +148,7 @@ class SlackFront:
             parts.states,
             self._notices,
             parts.by_hand,
+            parts.history,
         )
         self._history_pictures = HistoryPictures(api, journal, parts.picture)
         self._timelines = TimelineCommand(api, journal, parts.timeline)

@@ -63,6 +63,8 @@ def read_answer(
 def _open(value: Any) -> Any:
     if isinstance(value, BaseModel | Mapping):
         return dict(value)
+    if isinstance(value, datetime):
+        return value.isoformat()
     if is_dataclass(value):
         return {field.name: getattr(value, field.name) for field in fields(value)}
     raise TypeError(f"{type(value).__name__} cannot be written as JSON")

@@ -44,7 +44,14 @@ class Workers:
     batch: int = 64
 
     async def read(
-        self, run: str, hosts: Sequence[Host], playbooks: Sequence[Playbook], params: Mapping[str, Any], each: OnVisit
+        self,
+        run: str,
+        hosts: Sequence[Host],
+        playbooks: Sequence[Playbook],
+        params: Mapping[str, Any],
+        each: OnVisit,
+        *,
+        sweep: str = "",
     ) -> Sequence[Host]:
         others = {host.name: host for host in hosts if is_elsewhere(host)}
         if len(others) <= self.batch:
@@ -56,7 +63,7 @@ class Workers:
             return hosts
         marks = {playbook.name: mark_playbook(playbook) for playbook in playbooks}
         key = hashlib.sha256(json.dumps([run, marks, dict(params)]).encode()).hexdigest()[:32]
-        lead = _Lead(self, Batch(key, {}, marks, params), others, each)
+        lead = _Lead(self, Batch(key, {}, marks, params, sweep), others, each)
         async with asyncio.TaskGroup() as tasks:
             await self._have_read(lead, tasks)
         left = [host for host in hosts if host.name not in lead.read]

@@ -140,7 +140,7 @@ def _measure_table(host_history: HostHistory, found: Sequence[MeasureHistory]) -
         table.add_row(
             curve.title,
             format_scope(split_measure_key(curve.key)[1]),
-            draw_sparkline(curve.points, host_history.since, host_history.until),
+            draw_sparkline(curve.points, host_history.since, host_history.until, from_zero=curve.unit.endswith("/s")),
             f"{format_number(now)} {curve.unit}".strip(),
             "" if series.limit is None else format_number(series.limit),
             format_rate(series.rate) if series.rate else "",

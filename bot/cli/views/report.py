@@ -12,6 +12,7 @@ from bot.core.audit import format_command
 from bot.core.change.wording import describe_fix
 from bot.core.faults.expected import list_candidates
 from bot.core.report import order
+from bot.core.report.coverage import describe_coverage, name_all_clear
 from bot.core.report.report import (
     Finding,
     HostReport,
@@ -64,6 +65,7 @@ def render_report(
     parts += _healthy_hosts(answer, [host for host in quiet if host.healthy], whole=whole)
     if unchecked := [host.host for host in quiet if not host.healthy and not host.idle.keys() & set(named)]:
         parts.append(Text.assemble("· ", (_format_hosts(unchecked), "bold"), "  no checks apply"))
+    parts += _coverage_line(answer)
     parts += _idle_playbooks(hosts, named)
     parts += (line for host in hosts for line in _expected_lines(host))
     parts += map(_still_open_line, answer.still_open[:MAX_NAMES])
@@ -76,6 +78,16 @@ def _expected_lines(host: HostReport) -> Iterator[Text]:
     for one in {one.silence: one for one in reversed(host.expected)}.values():
         said = f"· {sanitize_text(host.host)}: expected: {sanitize_text(one.harm, 300)} ({sanitize_text(one.why, 300)})"
         yield Text(f"{said}  {one.silence}", style="dim")
+
+
+def _coverage_line(answer: Report) -> Iterator[RenderableType]:
+    """The period for which the healthy hosts are known to have been healthy."""
+    healthy = tuple(host for host in answer.hosts if host.status is Status.OK and host.healthy)
+    if healthy:
+        covered = describe_coverage(answer.model_copy(update={"hosts": healthy}))
+        said = name_all_clear(covered, earlier=any(host.earlier_events for host in healthy))
+        which = "" if len(healthy) == len(answer.hosts) else "On the hosts that are ok: "
+        yield indent_lines(Text(f"{which}{said}." if which else f"{said.capitalize()}.", style="dim"))
 
 
 def _still_open_line(one: OpenFinding) -> Text:

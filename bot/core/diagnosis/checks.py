@@ -13,6 +13,7 @@ from bot.core.playbook.expects import EXPECT, bind_expected
 from bot.core.playbook.names import HOST
 from bot.core.playbook.playbook import Confirmation, FindingCheck, MeasureRule, Playbook
 from bot.core.report.fingerprint import compute_fingerprint
+from bot.core.report.report import ManualStep
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import PartialFacts, Unknown, qualify_reason
 from bot.core.visit.snapshot import ProbeOutcome, Snapshot
@@ -42,6 +43,15 @@ class CheckedItem:
     @cached_property
     def fingerprint(self) -> str:
         return compute_fingerprint(self.check.playbook, self.check.id, self.world.host, self.place)
+
+    def render_steps(self) -> tuple[ManualStep, ...]:
+        """The manual steps that have a text for this item."""
+        world = self.world
+        return tuple(
+            ManualStep(say=step.say.render(world), on=step.on.render(world), run=step.run.render_command(world))
+            for step in self.check.words.by_hand
+            if (text := step.say.value(world)) and not isinstance(text, Unknown)
+        )
 
 
 @dataclass(slots=True)

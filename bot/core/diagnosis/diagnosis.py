@@ -1,7 +1,7 @@
 """Evaluates playbooks on a host's snapshot and builds its report, with root causes before their symptoms."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from functools import lru_cache
 from typing import Any
@@ -12,18 +12,19 @@ from bot.core.diagnosis.checks import CheckedItem, CheckOutcome, PlainFacts
 from bot.core.diagnosis.kept_visit import KeptVisit
 from bot.core.diagnosis.kernel_settings import comparable_settings, pack_config
 from bot.core.diagnosis.measures import take_measure
+from bot.core.diagnosis.past import compare_visits
 from bot.core.diagnosis.run_index import RunIndex, index_visits
 from bot.core.lean_model import share_equal
 from bot.core.playbook.params import bind_parameters
-from bot.core.playbook.playbook import FindingCheck, ManualStepRule, OfferRule, Playbook, required_by_playbooks
+from bot.core.playbook.playbook import FindingCheck, OfferRule, Playbook, required_by_playbooks
 from bot.core.playbook.template import Template
-from bot.core.report.fingerprint import VOLATILE_KEYS
+from bot.core.report.events import is_counter_event
+from bot.core.report.fingerprint import VOLATILE_KEYS, scopes_agree
 from bot.core.report.measure import Measure
 from bot.core.report.report import (
     SEVERITY_RANK,
     Finding,
     HostReport,
-    ManualStep,
     Offer,
     Period,
     ProbeCoverage,
@@ -47,6 +48,10 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
     """The report, without proposals. `params` may be text as typed. Raises RequestError for a missing parameter."""
     chosen = tuple(playbooks)
     seen = PlainFacts.of(snapshot)
+    past = compare_visits(snapshot, seen, chosen, params)
+    if past and past.previous:
+        snapshot = replace(snapshot, previous=past.previous)
+        seen = replace(seen, previous_seconds_ago=past.previous.seconds_ago)
     results = _EvaluatedChecks(snapshot.taken)
     measures: list[Measure] = []
     unkept: dict[str, int] = {}
@@ -56,19 +61,29 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
             if not check.across:
                 results.add(playbook, check, checks.evaluate_check(check, here, bound))
         for rule in playbook.measures:
-            values, left_out = take_measure(rule, here.world(bound))
+            worlds = [here.world(bound)]
+            if rule.rate and past and past.previous:
+                worlds.append(past.whole.seen.expected_by(playbook).world(bound))
+            values, left_out = take_measure(rule, *worlds)
             measures += values
             if left_out:
                 unkept[rule.id] = left_out
     coverage = tuple(_explain_coverage(probe, snapshot) for probe in required_by_playbooks(chosen))
-    ordered = sort_findings(_link_root_causes(results.findings, chosen))
+    states = list(results.findings)
+    if past:
+        results.add_events(past.find_events(chosen, params))
+    linked = _link_root_causes(results.findings, chosen)
+    earlier_events = past.select_earlier_events(linked) if past else ()
+    ordered = sort_findings([_demote(one) if one.fingerprint in earlier_events else one for one in linked])
+    looks_back = any(check.past or check.age for playbook in chosen for check in playbook.checks)
+    failed = {finding.id for finding in ordered if finding.severity is not Severity.INFO}
     return HostReport(
         host=snapshot.host,
         status=overall_status(ordered, results.undecided, coverage, chosen),
         findings=tuple(ordered),
         coverage=coverage,
         undecided=tuple(results.undecided),
-        healthy=tuple(results.healthy),
+        healthy=tuple(check for check in results.healthy if check not in failed),
         not_applicable=tuple(results.absent),
         inapplicable=results.absent,
         idle=_find_idle_playbooks(chosen, results.absent),
@@ -78,8 +93,20 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
         config=_read_config(seen, snapshot),
         not_root=snapshot.not_root,
         seconds=snapshot.seconds,
-        covered_since=snapshot.previous.taken if snapshot.previous else None,
+        covered_since=snapshot.previous.taken if snapshot.previous and looks_back else None,
+        sample_seconds=_measure_sample(seen),
+        earlier_events=earlier_events,
+        totals=past.pack_totals(states) if past else None,
     )
+
+
+def _demote(event: Finding) -> Finding:
+    return event.model_copy(update={"severity": Severity.INFO})
+
+
+def _measure_sample(seen: PlainFacts) -> float:
+    sampled = (seen.plain.get(probe) for probe in ("tcp_ext", "kernel_tables", "links"))
+    return next((facts[-1].get("seconds", 0.0) for facts in sampled if isinstance(facts, tuple)), 0.0)
 
 
 def add_cross_host_findings(
@@ -99,7 +126,10 @@ def add_cross_host_findings(
         for check in (check for check in playbook.checks if check.across):
             bound = bind_parameters(playbook, params)
             results.add(playbook, check, evaluate_across_hosts(check, here.expected_by(playbook), index, bound))
-    ordered = sort_findings(_link_root_causes([*report.findings, *results.findings], chosen))
+    states = {finding.fingerprint for finding in results.findings}
+    own = [finding for finding in report.findings if finding.fingerprint not in states]  # a state replaces its event
+    ordered = sort_findings(_link_root_causes([*own, *results.findings], chosen))
+    failed = {finding.id for finding in own if finding.severity is not Severity.INFO}
     alone = index.is_alone(here)
     # Diagnosing the whole group would not resolve these.
     unread = {qualify_reason(part.probe, part.reason) for part in report.coverage if part.reason}
@@ -114,7 +144,8 @@ def add_cross_host_findings(
             "status": overall_status(ordered, undecided, report.coverage, chosen),
             "findings": tuple(ordered),
             "undecided": undecided,
-            "healthy": share_equal((*report.healthy, *results.healthy)),
+            "healthy": share_equal((*report.healthy, *(check for check in results.healthy if check not in failed))),
+            "earlier_events": tuple(event for event in report.earlier_events if event not in states),
             "not_applicable": share_equal((*report.not_applicable, *results.absent)),
             "inapplicable": share_equal(inapplicable),
             "idle": share_equal(_find_idle_playbooks(chosen, inapplicable)),
@@ -162,6 +193,16 @@ class _EvaluatedChecks:
         if not made and not judgement.unknown:
             self.absent[check.id] = sanitize_text(judgement.absent[0], 300)
 
+    def add_events(self, events: Iterable[Finding]) -> None:
+        """Add each event unless the same finding was already made, for the present or from a log, and is as severe."""
+        found = {finding.fingerprint: finding for finding in self.findings}
+        for event in events:
+            same = found.get(event.fingerprint)
+            if same is None or SEVERITY_RANK[event.severity] < SEVERITY_RANK[same.severity]:
+                found[event.fingerprint] = event
+                self.absent.pop(event.id, None)
+        self.findings = list(found.values())
+
 
 def measure_evidence(
     playbook: Playbook, finding_id: str, fingerprint: str, snapshot: Snapshot, params: Mapping[str, Any]
@@ -193,7 +234,7 @@ def _make_finding(
         relief=check.words.relief.render(row.world),
         short=check.words.short.render(row.world),
         units=check.words.units,
-        by_hand=tuple(_render_steps(check.words.by_hand, row)),
+        by_hand=row.render_steps(),
         period=_date_message(check, row, taken),
         offers=tuple(offer for rule in check.offers if (offer := _make_offer(rule, row, judgement)) is not None),
     )
@@ -206,14 +247,6 @@ def _date_message(check: FindingCheck, row: CheckedItem, taken: datetime) -> Per
         return None
     logged = taken - timedelta(seconds=min(max(age, 0), _MAX_AGE))
     return Period(start=logged, end=logged)
-
-
-def _render_steps(steps: Sequence[ManualStepRule], row: CheckedItem) -> Iterable[ManualStep]:
-    world = row.world
-    for step in steps:
-        text = step.say.value(world)
-        if text and not isinstance(text, Unknown):
-            yield ManualStep(say=step.say.render(world), on=step.on.render(world), run=step.run.render_command(world))
 
 
 def _choose_severity(check: FindingCheck, row: CheckedItem, judgement: CheckOutcome) -> Severity:
@@ -315,10 +348,10 @@ def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]
         place = _namespace_of(finding)
         places = (_ANYWHERE,) if place is None else (place, None)
         near = (cause for where in places for cause in by_place.get((finding.id, where), ()))
-        worst = next((cause for cause in near if _applies_to(cause, finding)), None)
+        worst = next((cause for cause in near if _may_explain(cause, finding) and _applies_to(cause, finding)), None)
         if worst is None:
             far = by_place.get((finding.id, _ANYWHERE), ())
-            worst = next((cause for cause in far if _is_client(finding, cause)), None)
+            worst = next((cause for cause in far if _may_explain(cause, finding) and _is_client(finding, cause)), None)
         if worst is not None:
             direct[finding.fingerprint] = worst.fingerprint
 
@@ -335,6 +368,11 @@ def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]
         else finding
         for finding in findings
     ]
+
+
+def _may_explain(cause: Finding, symptom: Finding) -> bool:
+    """A counter that has stopped rising does not explain what is happening now."""
+    return symptom.period is not None or not is_counter_event(cause)
 
 
 def _applies_to(cause: Finding, symptom: Finding) -> bool:
@@ -355,12 +393,6 @@ def _is_client(symptom: Finding, cause: Finding) -> bool:
 
 def _namespace_of(finding: Finding) -> str | None:
     return str(finding.scope[_NAMESPACE_KEY]) if _NAMESPACE_KEY in finding.scope else None
-
-
-def scopes_agree(cause: Mapping[str, Any], symptom: Mapping[str, Any]) -> bool:
-    """Whether two scopes agree in the keys they share: a listener's overflow explains the drops of its namespace."""
-    shared = (cause.keys() & symptom.keys()) - VOLATILE_KEYS
-    return all(cause[key] == symptom[key] for key in shared)
 
 
 def sort_findings(findings: Sequence[Finding]) -> Sequence[Finding]:

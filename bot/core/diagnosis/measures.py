@@ -13,8 +13,9 @@ from bot.core.visit.probe import Unknown
 MAX_VALUES = 50
 
 
-def take_measure(rule: MeasureRule, world: VariableValues) -> tuple[tuple[Measure, ...], int]:
-    return choose_values(rule, list_rows(rule, world))
+def take_measure(rule: MeasureRule, world: VariableValues, *periods: VariableValues) -> tuple[tuple[Measure, ...], int]:
+    """Each scope gets its highest value: that of the visit, or its average over one of the longer `periods`."""
+    return choose_values(rule, (row for one in (world, *periods) for row in list_rows(rule, one)))
 
 
 def list_rows(rule: MeasureRule, world: VariableValues) -> Iterator[Sequence[Any]]:

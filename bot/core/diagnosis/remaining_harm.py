@@ -8,8 +8,8 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from bot.core.change.wording import spell_measure
-from bot.core.diagnosis.diagnosis import scopes_agree
 from bot.core.playbook.playbook import Playbook
+from bot.core.report.fingerprint import scopes_agree
 from bot.core.report.report import EvidenceUnit, Finding, Severity
 
 

@@ -22,6 +22,7 @@ from bot.core.playbook.file_format import (
     SeverityTable,
 )
 from bot.core.playbook.template import find_unnested, split_template
+from bot.core.report.events import is_counter_event
 from bot.core.report.report import SEVERITY_RANK, Finding, ManualStep
 from bot.core.text import format_count
 from bot.core.visit.probe import Probe
@@ -101,22 +102,24 @@ def _render_page(library: PageSources, playbook: PlaybookSpec, finding: FindingS
     yield f"# {format_prose(finding.title or playbook.title)}"
     yield from ("", f"`{finding.id}` · {_severity_levels(finding)} · playbook `{playbook.name}`", "")
     key = (playbook.name, finding.id)
-    found = sorted(library.found.get(key, ()), key=lambda one: _rank_example(one, library.found[key]))
+    examples = [one for one in library.found.get(key, ()) if not is_counter_event(one)]
+    found = sorted(examples, key=lambda one: _rank_example(one, examples))
     if found:
         yield from _render_examples(found, library.harms.get(key) or found[0].harm)
     elif finding.because or finding.short:
         yield from ("## Cause", "", *template_to_paragraphs(finding.short), *template_to_paragraphs(finding.because))
     if finding.offer:
         yield from ("## Fixes", "")
-        examples = {example.action: example for example in library.examples.get(key, ())}
+        plans = {example.action: example for example in library.examples.get(key, ())}
         chains = {tuple(step.action for step in follow_chain(offer)): offer for offer in finding.offer}
         for offer in chains.values():
-            yield from _render_offer(library, examples, offer)
+            yield from _render_offer(library, plans, offer)
         yield ""
     yield from _render_manual_steps(finding, found)
     yield from _render_list("Notes and limitations", finding.looks_like)
     yield from _render_related(library, finding)
     yield from _render_condition(playbook, finding)
+    yield from _render_past(finding)
     yield from _render_list("Sources", finding.sources, links=True)
 
 
@@ -213,6 +216,26 @@ def _render_condition(playbook: PlaybookSpec, finding: FindingSpec) -> Iterator[
         yield ""
     facts = {"Probes": playbook.probes, "Compared across hosts": finding.across, "Evidence": finding.evidence}
     yield from (line for label, names in facts.items() if names for line in (f"{label}: {format_code_list(names)}", ""))
+
+
+def _render_past(finding: FindingSpec) -> Iterator[str]:
+    past = finding.past
+    if past is None and not finding.present_only:
+        return
+    yield from ("## Between checks", "")
+    if past is None:
+        yield from (f"This is only reported while it is happening. {finding.present_only}", "")
+        return
+    yield "It is also reported as an [event](../events.md) if, since the previous check:"
+    yield from ("", f"- {format_code(past.count)} is at least {past.least}")
+    if past.of:
+        yield f"- that is at least {100 * past.share:g}% of {format_code(past.of)}"
+    if past.when:
+        yield f"- {format_code(past.when)} is true"
+    if past.warning in {None, "false"}:
+        yield from ("", f"The event is {'`info`' if past.warning else 'a warning'}.", "")
+    else:
+        yield from ("", f"The event is a warning when {format_code(past.warning or '')}, and otherwise `info`.", "")
 
 
 def _condition_lines(finding: FindingSpec) -> Iterator[str]:

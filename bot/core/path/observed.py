@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable, Mapping
 
-from bot.core.diagnosis.diagnosis import scopes_agree
 from bot.core.path.answer import PathHop, PathReport, PathStatus, find_steps, locate_cause, name_hop
 from bot.core.path.internal import is_internal
 from bot.core.path.question import ObservedFlow, PathQuestion, Protocol, is_address
 from bot.core.path.verdict import FILTERED, NOT_LISTENING, is_certain
 from bot.core.playbook.playbook import Playbook
+from bot.core.report.fingerprint import scopes_agree
 from bot.core.report.report import EvidenceUnit, Finding, Severity
 
 FAILING = "connections-failing"

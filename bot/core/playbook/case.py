@@ -115,6 +115,9 @@ class PlaybookCase(FrozenModel):
     """The start and end of the visit on netdiag's clock (Unix seconds), for checks of the host's clock."""
     previous_visit_seconds_ago: float | None = Field(default=None, gt=0)
     """The age of the previous visit. Default: there is none."""
+    previous_facts: dict[str, Any] | None = None
+    """Parsed facts of the previous visit by probe, for findings with `past`. Only the totals of counters are used, and
+    an omitted probe has those of this visit. Without `previous_visit_seconds_ago`, `{}` means a first visit."""
     root: bool | None = None
     """Whether the visit ran as root. Default: as in the recording."""
     params: dict[str, str | int | float | bool] = Field(default_factory=dict)

@@ -123,6 +123,28 @@ class MatchSpec(FrozenModel):
     """CEL: a list of values of the other host."""
 
 
+class PastSpec(FrozenModel):
+    """Also reports a finding as an event, if a counter rose since the previous visit. In these expressions and in
+    `let`, every increase and rate covers that whole period."""
+
+    count: CelSource
+    """CEL: how often it happened, such as `delta(id, "ListenOverflows")`. The other keys see it as `count`."""
+    of: CelSource | None = None
+    """CEL: the traffic to compare `count` with, such as the connections that were accepted."""
+    least: int = Field(default=10, ge=1)
+    """The smallest `count` to report. Without a previous visit, the total since boot must be ten times this."""
+    share: float = Field(default=0.001, ge=0)
+    """The smallest `count` to report, as a share of the traffic in `of`."""
+    when: CelSource | None = None
+    """CEL: a further condition. The finding's `where` also applies, but its own `when` does not."""
+    warning: CelSource | None = None
+    """CEL: the event is a warning if this is true, and otherwise `info`. Default: always a warning."""
+    say: str
+    """Template: what happened, in the past tense. netdiag adds the period."""
+    harm: str
+    """Template: the impact in the past tense, in at most 60 characters: `nginx dropped connections`."""
+
+
 class FindingSpec(FrozenModel):
     """One problem that the playbook can find."""
 
@@ -154,6 +176,10 @@ class FindingSpec(FrozenModel):
     age: CelSource | None = None
     """CEL: the age in seconds of the log message that the finding rests on. The finding is then an event at that time.
     If this is `null`, it is a current state."""
+    past: PastSpec | None = None
+    """How to report the finding if its counter rose since the previous visit, but is not rising now."""
+    present_only: str = ""
+    """For the finding's page: why a finding that reads a counter has no `past`."""
     severity: Severity | SeverityTable
     """`critical`, `warning` or `info`, or conditions that choose one."""
     scope: dict[str, CelSource] = Field(default_factory=dict)

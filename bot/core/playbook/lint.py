@@ -20,6 +20,7 @@ from bot.core.playbook.file_format import CONFIRM, WORD, FindingSpec, PlaybookSp
 from bot.core.playbook.lint_faults import PlaybookChecker, PlaybookError, PlaybookPath
 from bot.core.playbook.lint_measures import check_measures
 from bot.core.playbook.lint_offers import check_offer
+from bot.core.playbook.lint_past import compile_past
 from bot.core.playbook.lint_words import compile_words
 from bot.core.playbook.names import HOST, OTHERS, RESERVED, Host, bind_names, compile_expressions, other_host_model
 from bot.core.playbook.params import convert_parameter, parameter_model
@@ -147,6 +148,7 @@ def _compile_finding(
     say = checker.template((*at, "say"), finding.say, names)
     because = checker.template((*at, "because"), finding.because, names)
     offers = [check_offer(checker, (*at, "offer", place), offer, names) for place, offer in enumerate(finding.offer)]
+    past = compile_past(checker, at, finding, names)
     age = None if finding.age is None else checker.expression((*at, "age"), finding.age, names)
     confirm = re.fullmatch(CONFIRM, finding.confirm) if finding.confirm else None
     if when is None:
@@ -178,6 +180,7 @@ def _compile_finding(
         hidden_by=_find_basis(checker, decisive, labels=False),
         whole=_needs_whole(decisive[1:] if each else decisive) if finding.whole is None else finding.whole,
         age=age,
+        past=past,
     )
 
 

@@ -7,6 +7,7 @@ from bot.core.errors import suggest_name
 from bot.core.playbook.file_format import FindingSpec
 from bot.core.playbook.lint_faults import PlaybookChecker, PlaybookPath
 from bot.core.playbook.playbook import FindingWords, ManualStepRule
+from bot.core.playbook.template import Template
 from bot.core.report.report import EvidenceUnit
 
 MAX_HARM = 60
@@ -17,10 +18,7 @@ _STEP = ("say", "on", "run")
 def compile_words(
     checker: PlaybookChecker, at: PlaybookPath, finding: FindingSpec, names: VariableTypes
 ) -> FindingWords:
-    harm = checker.template((*at, "harm"), finding.harm, names)
-    length = sum(len(part) for part in harm.parts if isinstance(part, str))
-    if length > MAX_HARM:
-        checker.tell((*at, "harm"), f"{length} characters is too long (at most {MAX_HARM}): state only the impact")
+    harm = compile_harm(checker, (*at, "harm"), finding.harm, names)
     for key in finding.units:
         if key not in finding.evidence:
             checker.tell((*at, "units", key), f'"{key}" is not an evidence key{suggest_name(key, finding.evidence)}')
@@ -35,3 +33,11 @@ def compile_words(
         units=MappingProxyType({key: EvidenceUnit(**unit.model_dump()) for key, unit in finding.units.items()}),
         by_hand=tuple(steps),
     )
+
+
+def compile_harm(checker: PlaybookChecker, at: PlaybookPath, source: str, names: VariableTypes) -> Template:
+    harm = checker.template(at, source, names)
+    length = sum(len(part) for part in harm.parts if isinstance(part, str))
+    if length > MAX_HARM:
+        checker.tell(at, f"{length} characters is too long (at most {MAX_HARM}): state only the impact")
+    return harm

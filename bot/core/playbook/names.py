@@ -14,6 +14,8 @@ from bot.core.playbook.lint_faults import PlaybookChecker, PlaybookPath
 from bot.core.visit.probe import NONE, Facts
 
 OTHERS = "others"
+COUNT = "count"
+"""The increase of a counter, in the expressions of `past`."""
 HOST = "host"
 """An item or `let` variable may shadow this name once, because older playbooks do."""
 
@@ -24,8 +26,8 @@ class Host(BaseModel):
     name: str
     labels: dict[str, str]
     groups: list[str]
-    previous_visit_seconds_ago: Annotated[float | None, NONE]
-    log_seconds: float
+    previous_visit_seconds_ago: Annotated[float | None, NONE] = None
+    log_seconds: float = 0.0
     """How far back logs are searched to reach the previous visit: at most a day, and 0 without one."""
 
 

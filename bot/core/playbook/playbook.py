@@ -60,6 +60,20 @@ class FindingWords:
         return (self.harm, self.relief, self.short, *steps)
 
 
+@dataclass(frozen=True, slots=True)
+class PastRule:
+    """When a counter's increase since the previous visit is an event, and how to describe it."""
+
+    count: Expression
+    of: Expression | None
+    least: int
+    share: float
+    when: Condition | None
+    warning: Condition | None
+    say: Template
+    harm: Template
+
+
 @dataclass(frozen=True)
 class FindingCheck:
     """A compiled check. `names` are its item variables: (), (item,) or (key, value)."""
@@ -97,6 +111,7 @@ class FindingCheck:
     """Whether its condition needs complete data."""
     age: Expression | None = None
     """The age of the log message that makes the finding an event."""
+    past: PastRule | None = None
 
     @property
     def late(self) -> Mapping[str, Expression]:
@@ -165,6 +180,7 @@ class Playbook:
         wanted: list[Expression | None] = []
         for check in self.checks:
             wanted += [check.each, *check.lets.values(), *(one.expression for one in (check.where, check.when) if one)]
+            wanted.append(check.past.count if check.past else None)
         for rule in self.measures:
             wanted += [rule.each, *rule.lets.values(), rule.value, rule.limit, *rule.scope.values()]
         for expression in filter(None, wanted):
@@ -183,8 +199,11 @@ class Playbook:
 
 
 def list_visit_probes(playbooks: Iterable[Playbook]) -> tuple[str, ...]:
-    """The probes for a visit. One that reads sysctls also takes a configuration snapshot."""
-    names = required_by_playbooks(playbooks)
+    """The probes for a visit. One that reads sysctls also takes a configuration snapshot.
+
+    `identity` has the boot id and uptime, by which the visit is compared with earlier ones.
+    """
+    names = tuple(dict.fromkeys((*required_by_playbooks(playbooks), "identity")))
     return (*names, "net_config") if "sysctl_net" in names else names
 
 

@@ -19,3 +19,9 @@ def compute_fingerprint(playbook: str, name: str, host: str, scope: Mapping[str,
     """16 hex digits. The same fault in the same place has the same fingerprint, also after a restart."""
     canonical = _write_json([playbook, name, host, stable_scope(scope)])
     return hashlib.sha256(canonical.encode("utf-8", "backslashreplace")).hexdigest()[:16]
+
+
+def scopes_agree(cause: Mapping[str, Any], symptom: Mapping[str, Any]) -> bool:
+    """Whether two scopes agree in the keys they share: a listener's overflow explains the drops of its namespace."""
+    shared = (cause.keys() & symptom.keys()) - VOLATILE_KEYS
+    return all(cause[key] == symptom[key] for key in shared)

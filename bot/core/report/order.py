@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from bot.core.numbers import round_as_spoken
+from bot.core.report.coverage import describe_coverage
 from bot.core.report.report import (
     SEVERITY_RANK,
     EvidenceUnit,
@@ -117,6 +118,7 @@ def summarise_report(report: Report) -> RunSummary:
             for reason, (hosts, checks, probes) in reasons.items()
         ),
         checks=len({name for host in report.hosts for name in host.healthy}),
+        covered=describe_coverage(report),
     )
 
 

@@ -11,6 +11,7 @@ from bot.core.frozen_model import FrozenModel
 from bot.core.hosts.host import HostFailure
 from bot.core.lean_model import SHARED, share_nothing
 from bot.core.report.measure import Measure
+from bot.core.visit.totals import PackedTotals
 
 
 class Severity(StrEnum):
@@ -236,6 +237,12 @@ class HostReport(FrozenModel):
     seconds: float = 0.0
     covered_since: datetime | None = Field(default=None, exclude_if=lambda since: since is None)
     """The time of the earlier visit that this one was compared with. None if there was none."""
+    sample_seconds: float = Field(default=0.0, exclude_if=lambda seconds: not seconds)
+    """How long the host's counters were watched in this visit."""
+    earlier_events: tuple[str, ...] = Field(default=(), exclude_if=lambda events: not events)
+    """The fingerprints of `info` events that are context, not news: they are already known, or may be very old."""
+    totals: PackedTotals | None = Field(default=None, exclude=True)
+    """The counter totals, for the next visit to compare with. Not part of the document."""
     config: Mapping[str, str] = Field(default_factory=share_nothing, exclude=True)
     """The packed network configuration, to find what changed. Not part of the document."""
     expected: tuple[AcceptedFinding, ...] = Field(default=(), exclude_if=lambda expected: not expected)
@@ -274,6 +281,8 @@ class RunSummary(FrozenModel):
     causes: tuple[RootCause, ...] = ()
     unknown: tuple[UnknownReason, ...] = ()
     checks: int = 0
+    covered: str = ""
+    """The time that the run covers, in words. Each host has its own `covered_since` and `sample_seconds`."""
 
 
 class OpenFinding(FrozenModel):

@@ -7,6 +7,8 @@ from pydantic import Field
 
 from bot.core.frozen_model import FrozenModel
 from bot.core.report import order
+from bot.core.report.coverage import describe_coverage
+from bot.core.report.events import list_earlier_events
 from bot.core.report.report import (
     SEVERITY_RANK,
     AcceptedFinding,
@@ -80,6 +82,13 @@ class Unknown(FrozenModel):
     """Another target to diagnose in order to decide them."""
 
 
+class EarlierEvent(FrozenModel):
+    """Something that is over and is not news, shown beside the verdict. `said` includes its time."""
+
+    host: str
+    said: str
+
+
 class Verdict(FrozenModel):
     """What a run found: the causes, worst first, and what is unknown."""
 
@@ -108,6 +117,9 @@ class Verdict(FrozenModel):
     """The read time of each host that a later run added."""
     expected: tuple[tuple[str, AcceptedFinding], ...] = ()
     """The findings that are marked as expected, each with its host."""
+    covered: str = ""
+    """The time in which nothing was found: "now, or since the last check 12 minutes ago"."""
+    earlier: tuple[EarlierEvent, ...] = ()
 
     @property
     def places(self) -> tuple[Place, ...]:
@@ -136,7 +148,11 @@ def build_verdict(report: Report) -> Verdict:
         checks=checks,
         idle="" if checks else next((why for host in report.hosts for why in host.idle.values()), ""),
         off=len(order.list_switched_off(report.tuned)),
-        notes=sum(one.severity is Severity.INFO for host in report.hosts for one in order.root_causes(host)),
+        notes=sum(
+            one.severity is Severity.INFO and one.fingerprint not in host.earlier_events
+            for host in report.hosts
+            for one in order.root_causes(host)
+        ),
         causes=tuple(sorted(causes, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts)))),
         unknown=unknown,
         scope=report.playbooks if report.partial else (),
@@ -144,6 +160,12 @@ def build_verdict(report: Report) -> Verdict:
         # A visit of the same watch that missed an intermittent fault does not resolve it.
         started=format_timestamp(report.watch.period.end) if report.watch else report.started,
         expected=tuple((host.host, one) for host in report.hosts for one in host.expected),
+        covered=describe_coverage(report),
+        earlier=tuple(
+            EarlierEvent(host=host.host, said=event.summary)
+            for host in report.hosts
+            for event in list_earlier_events(host)
+        ),
     )
 
 
@@ -195,8 +217,11 @@ def _is_absent(ident: str, mark: str, host: HostReport) -> bool:
     found: tuple[Finding | AcceptedFinding, ...] = (*host.findings, *host.expected)
     same = [finding for finding in found if finding.id == ident]
     undecided = mark in host.unclear or any(part.id == ident for part in host.undecided)
+    present = [finding for finding in same if finding.fingerprint not in host.earlier_events]
     return (
-        not undecided and (bool(same) or ident in host.healthy) and all(finding.fingerprint != mark for finding in same)
+        not undecided
+        and (bool(same) or ident in host.healthy)
+        and all(finding.fingerprint != mark for finding in present)
     )
 
 

@@ -73,7 +73,8 @@ def _merge_host(visits: Sequence[tuple[Report, HostReport]]) -> tuple[HostReport
     for visit, host in visits:
         during = Period(start=parse_timestamp(visit.started), end=_find_end(visit))
         for finding in host.findings:
-            seen.setdefault(finding.fingerprint, []).append((finding, finding.period or during))
+            if finding.fingerprint not in host.earlier_events:
+                seen.setdefault(finding.fingerprint, []).append((finding, finding.period or during))
     ongoing = {finding.fingerprint for finding in latest.findings if finding.period is None}
     findings, sightings = [], []
     for fingerprint, times in seen.items():
@@ -81,10 +82,12 @@ def _merge_host(visits: Sequence[tuple[Report, HostReport]]) -> tuple[HostReport
         worst = min((one for one, _ in reversed(times)), key=lambda one: SEVERITY_RANK[one.severity])
         findings.append(worst.model_copy(update={"period": None if fingerprint in ongoing else period}))
         sightings.append(Sighting(host=latest.host, fingerprint=fingerprint, visits=len(times), period=period))
+    found = {finding.id for finding in findings}
+    earlier = [one for one in read[0].findings if one.fingerprint in set(read[0].earlier_events) - seen.keys()]
+    findings += earlier
     findings.sort(key=lambda finding: (finding.explained_by is not None, SEVERITY_RANK[finding.severity]))
     gaps = _describe_gaps([host for _, host in visits])
     statuses = [latest.status, *(host.status for host in read if host.status is not Status.UNKNOWN)]
-    found = {finding.id for finding in findings}
     update = {
         "status": min([*statuses, *(Status.UNKNOWN for _ in gaps)], key=WORST_FIRST.index),
         "findings": tuple(findings),
@@ -93,6 +96,7 @@ def _merge_host(visits: Sequence[tuple[Report, HostReport]]) -> tuple[HostReport
         "healthy": tuple(check for check in latest.healthy if check not in found),
         "expected": tuple({one.fingerprint: one for host in read for one in host.expected}.values()),
         "covered_since": read[0].covered_since,
+        "earlier_events": tuple(event.fingerprint for event in earlier),
     }
     return latest.model_copy(update=update), sightings
 

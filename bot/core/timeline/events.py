@@ -13,7 +13,8 @@ from bot.core.audit import AuditEvent, LogNames, format_command, write_sentence
 from bot.core.faults.fault import ENDED_STAGES, Fault, FaultStage
 from bot.core.hosts.host import Host
 from bot.core.hosts.selector import selector_includes
-from bot.core.report.report import SEVERITY_RANK, Severity
+from bot.core.report.events import describe_event, drop_repeats
+from bot.core.report.report import SEVERITY_RANK, Finding, Severity
 from bot.core.sweep.run import SweepRun
 from bot.core.text import format_count, format_first_names, sanitize_text
 from bot.core.timestamps import parse_timestamp
@@ -99,6 +100,23 @@ def tell_fault(fault: Fault, since: datetime, until: datetime) -> Iterator[Timel
         if since <= at <= until:
             now = f"now {fault.severity}" if at == fault.shifts[-1] else "severity changed"
             yield event(at, "changed", f"{now}: {harm}")
+
+
+def list_past_events(host: str, found: Iterable[Finding], until: datetime) -> Iterator[TimelineEvent]:
+    """What a host's counters and logs recorded, each at the start of its period."""
+    for event in drop_repeats(found):
+        if event.period and event.period.start <= until:
+            yield TimelineEvent(
+                at=event.period.start,
+                kind=EventKind.FAULT,
+                what="happened",
+                text=sanitize_text(describe_event(event), 400),
+                hosts=(host,),
+                severity=Severity.WARNING if event.severity is Severity.INFO else event.severity,
+                finding=event.id,
+                key=event.fingerprint,
+                impact=sanitize_text(event.harm, 400),
+            )
 
 
 def tell_alerts(

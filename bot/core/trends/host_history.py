@@ -62,8 +62,13 @@ def _forecast_limit(points: Sequence[Point], now: datetime) -> Forecast | None:
     return None if limit is None else forecast_limit(points, limit, now)
 
 
-def draw_sparkline(points: Sequence[Point], since: datetime, until: datetime, width: int = 24) -> str:
-    """Draw the points as one line of block characters, scaled from lowest to highest value. No visits leave a gap."""
+def draw_sparkline(
+    points: Sequence[Point], since: datetime, until: datetime, width: int = 24, *, from_zero: bool = False
+) -> str:
+    """Draw the points as one line of block characters, scaled from lowest to highest value. No visits leave a gap.
+
+    With `from_zero`, only 0 gets the lowest bar, so that a single drop rate or a small one stands out.
+    """
     stretch = (until - since).total_seconds() / width
     cells: list[list[float]] = [[] for _ in range(width)]
     for point in points:
@@ -73,10 +78,13 @@ def draw_sparkline(points: Sequence[Point], since: datetime, until: datetime, wi
     values = [sum(cell) / len(cell) if cell else None for cell in cells]
     known = [value for value in values if value is not None]
     low, high = min(known, default=0.0), max(known, default=0.0)
-    steps = (high - low) or 1.0
-    return "".join(
-        GAP if value is None else BARS[min(len(BARS) - 1, int((value - low) / steps * len(BARS)))] for value in values
-    )
+    low = min(low, 0.0) if from_zero else low
+
+    def draw(value: float) -> str:
+        lowest = 1 if from_zero and value > 0 else 0
+        return BARS[min(len(BARS) - 1, max(lowest, int((value - low) / ((high - low) or 1.0) * len(BARS))))]
+
+    return "".join(GAP if value is None else draw(value) for value in values)
 
 
 def host_document(past: HostHistory, found: Sequence[MeasureHistory]) -> Mapping[str, Any]:

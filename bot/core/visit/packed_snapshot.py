@@ -14,4 +14,5 @@ def pack_snapshot(visit: Snapshot, probes: Set[str]) -> Snapshot:
     outcomes = {name: outcome for name, outcome in visit.outcomes.items() if name in probes}
     packed = zlib.compress(pickle.dumps(outcomes), 1)
     # Unpacked on every access: few of the visits that a sweep keeps are ever looked at.
-    return replace(visit, outcomes=LiveMapping(lambda: pickle.loads(zlib.decompress(packed))))  # noqa: S301 - our own
+    unpacked = LiveMapping(lambda: pickle.loads(zlib.decompress(packed)))  # noqa: S301 - our own
+    return replace(visit, outcomes=unpacked, comparison=None)

@@ -8,6 +8,7 @@ from typing import Any
 from bot.core.hosts.host import HostFailure
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.quotes import QuotedLine
+from bot.core.visit.totals import Comparison
 
 ProbeOutcome = tuple[Facts, ...] | Unknown
 """One facts object (ONCE, COUNTER, LAST), three (MOMENTARY, oldest first), or the reason why there is none."""
@@ -44,6 +45,8 @@ class Snapshot:
     quotes: tuple[QuotedLine, ...] = field(default=(), repr=False)
     """The log lines that the host's owner allows to be quoted. They may contain secrets."""
     previous: PreviousVisit | None = None
+    comparison: Comparison | None = field(default=None, repr=False)
+    """None if only the present is diagnosed, as when a fix is verified."""
 
     def facts(self, probe: str) -> Facts | Unknown:
         outcome = self.outcomes.get(probe)

@@ -22,7 +22,7 @@ from bot.engine.ports.chat import PeopleDirectory
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.files import PolicySource
 from bot.engine.ports.hosts import Shell
-from bot.engine.ports.store import Journal
+from bot.engine.ports.store import FleetHistory, Journal
 
 
 class ObserverPort(Protocol):
@@ -73,6 +73,8 @@ class ChangeContext:
     pause: float = 1.0
     """Seconds between polls for approvals by other processes, and between retries of an unresponsive host."""
     kubernetes: Kubernetes | None = field(default=None, kw_only=True)
+    history: FleetHistory | None = field(default=None, kw_only=True)
+    """Keeps the counter totals of the visit that verifies a fix."""
     confirm_within: int = 20
     """Seconds that a host waits for confirmation before it rolls a change back."""
     owner: str = field(init=False)

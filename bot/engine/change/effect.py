@@ -16,6 +16,7 @@ from bot.core.change.approval import ChangeRecord, ChangeState, Effect, Transiti
 from bot.core.change.change import Change, FollowUp
 from bot.core.change.wording import UNFINISHED, WATCH, describe_measures, join_measures
 from bot.core.diagnosis.diagnosis import diagnose_snapshot, measure_evidence
+from bot.core.diagnosis.increase import read_totals
 from bot.core.diagnosis.remaining_harm import (
     causes_of,
     find_lost_proof,
@@ -30,6 +31,7 @@ from bot.core.playbook.playbook import Playbook
 from bot.core.report.report import Finding
 from bot.core.timestamps import parse_timestamp
 from bot.core.visit.snapshot import Snapshot
+from bot.core.visit.totals import FixedFinding
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.path_remedy import prove_by_path, read_question, recall_run
 from bot.engine.change.propose import ProposalRequest, offer_of_follow_up, propose_change
@@ -118,16 +120,25 @@ async def _observe_symptom(context: ChangeContext, record: ChangeRecord, params:
     told = await context.journal.recall(value_kinds.FINDING, change.id) or {}
     state = SymptomState(Effect.UNKNOWN, "the host was not read again")
     for left in reversed(range(MAX_VISITS)):
-        seen = await context.observer.observe(context.host(change.host), [playbook])
+        seen = await context.observer.look(context.host(change.host), (*playbook.probes, "identity"))
         if isinstance(seen, HostFailure) and not left:
             return SymptomState(Effect.UNKNOWN, f"the host could not be read again: {seen.reason}")
         if isinstance(seen, Snapshot):
             state = _judge_symptom(playbook, change, told, seen, params)
+            await _keep_totals(context, change, told.get("scope", {}), seen)
             # A restart empties the queue, and it takes a moment to fill again.
             if state.effect is Effect.RESOLVED and not causes_of(playbook, change.finding):
                 break
         await asyncio.sleep(context.pause if left else 0)
     return state
+
+
+async def _keep_totals(context: ChangeContext, change: Change, scope: Mapping[str, Any], seen: Snapshot) -> None:
+    """Store the counters after a fix, so that later visits do not report the drops from before it."""
+    totals = read_totals(seen, f"fix {change.fingerprint}")
+    if totals and context.history:
+        fixed = totals.model_copy(update={"fixed": FixedFinding(id=change.finding, scope=scope)})
+        await context.history.put_totals(change.host, fixed.pack(), context.clock.now())
 
 
 def _judge_symptom(

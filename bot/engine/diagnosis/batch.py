@@ -19,6 +19,7 @@ from bot.core.playbook.playbook import Playbook, list_visit_probes
 from bot.core.report.report import HostReport
 from bot.core.report.request import RunRequest
 from bot.core.visit.snapshot import Snapshot
+from bot.engine.diagnosis.compare import ComparingReader
 from bot.engine.diagnosis.observe import LATE_VISIT, Observer, diagnose_host
 from bot.engine.diagnosis.run import PlannedRun
 from bot.engine.path.expected import ExpectedPaths
@@ -47,6 +48,8 @@ class Batch:
     playbooks: Mapping[str, str]
     """Playbook name to its hash (`mark_playbook`)."""
     params: Mapping[str, Any]
+    sweep: str = ""
+    """The sweep whose previous visits the hosts are compared with."""
 
 
 def is_elsewhere(host: Host) -> bool:
@@ -98,7 +101,7 @@ class BatchReader:
         files = pin_files(self)
         books = [files.playbooks[name] for name in batch.playbooks if name in files.playbooks]
         same = {playbook.name: mark_playbook(playbook) for playbook in books} == batch.playbooks
-        visits = self._find_visits(batch.run, files.inventory, books)
+        visits = ComparingReader(self._find_visits(batch.run, files.inventory, books), self.history, batch.sweep)
         known = {name: host for name in batch.hosts if (host := files.inventory.hosts.get(name))}
         marks = mark_hosts(known.values(), files.inventory)
         for name, mark in batch.hosts.items():
@@ -120,7 +123,7 @@ class BatchReader:
 
     async def _read(  # noqa: PLR0917
         self,
-        visits: ExpectedPaths,
+        visits: ComparingReader,
         host: Host,
         books: list[Playbook],
         params: Mapping[str, Any],

@@ -28,11 +28,12 @@ from bot.core.report.request import RunProgress, RunRequest
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.timestamps import format_timestamp
 from bot.core.visit.snapshot import VisitResult
+from bot.engine.diagnosis.compare import ComparingReader
 from bot.engine.diagnosis.observe import HostReader, diagnose_host, visit_hosts
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.readers import NO_READERS, Readers
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.store import FleetHistory, Journal, JournalDown
 from bot.engine.right_of_way import ComputingTurn, give_way
 
 IDENTITY_FAILURES = frozenset({FailureCause.HOST_KEY_UNKNOWN, FailureCause.HOST_KEY_CHANGED})
@@ -97,13 +98,17 @@ async def read_hosts(
     at_once: int,
     each: OnHostReport,
     readers: Readers = NO_READERS,
+    history: FleetHistory | None = None,
+    sweep: str = "",
 ) -> Sequence[HostReport]:
     """Visit the hosts of a run and diagnose them. The reports are in the order of the inventory.
 
-    Hosts that `readers` do not read are read here, `at_once` at a time.
+    Hosts that `readers` do not read are read here, `at_once` at a time. With a `history`, each visit is compared with
+    the previous one: that of the `sweep`, if the run is one.
     """
     run, total, books, params = task.run, len(task.hosts), task.playbooks, task.ask.params
     shared, index = probes_to_keep(books), RunIndex(books, params)
+    comparing = ComparingReader(observer, history, sweep) if history else observer
     done: dict[str, HostReport] = {}
     turn = ComputingTurn()  # many hosts respond at once; interactive requests get a turn between them
     tell(RunProgress(run, 0, total, "reading " + shorten_names([host.name for host in task.hosts])))
@@ -119,8 +124,8 @@ async def read_hosts(
 
     try:
         async with asyncio.timeout(task.within):
-            left = await readers.read(run, task.hosts, books, params, one)
-            await visit_hosts(observer, left, list_visit_probes(books), at_once=at_once, each=one)
+            left = await readers.read(run, task.hosts, books, params, one, sweep=sweep)
+            await visit_hosts(comparing, left, list_visit_probes(books), at_once=at_once, each=one)
             await _read_together(observer, task, index, tell, at_once=at_once)
     except TimeoutError:
         for host in task.hosts:

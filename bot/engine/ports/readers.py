@@ -17,9 +17,18 @@ class Readers(Protocol):
     """Other processes that read and diagnose hosts for this one."""
 
     async def read(
-        self, run: str, hosts: Sequence[Host], playbooks: Sequence[Playbook], params: Mapping[str, Any], each: OnVisit
+        self,
+        run: str,
+        hosts: Sequence[Host],
+        playbooks: Sequence[Playbook],
+        params: Mapping[str, Any],
+        each: OnVisit,
+        *,
+        sweep: str = "",
     ) -> Sequence[Host]:
         """Distribute a run's hosts to workers, calling `each` once per host as its result arrives.
+
+        Each visit is compared with the previous one of the `sweep`.
 
         Returns the hosts that the caller must read itself. Worker failures are never raised.
         """
@@ -32,9 +41,16 @@ class NoReaders:
     """`Readers` without any workers."""
 
     async def read(
-        self, run: str, hosts: Sequence[Host], playbooks: Sequence[Playbook], params: Mapping[str, Any], each: OnVisit
+        self,
+        run: str,
+        hosts: Sequence[Host],
+        playbooks: Sequence[Playbook],
+        params: Mapping[str, Any],
+        each: OnVisit,
+        *,
+        sweep: str = "",
     ) -> Sequence[Host]:
-        del run, playbooks, params, each
+        del run, playbooks, params, each, sweep
         return hosts
 
     async def list_names(self) -> Sequence[str]:

@@ -10,13 +10,14 @@ from bot.core.change.approval import Admission, ChangeRecord, Decision
 from bot.core.change.kill_switch import KillSwitch, KillSwitchDecision
 from bot.core.faults.fault import Fault
 from bot.core.faults.silence import Silence
-from bot.core.report.report import HostReport
+from bot.core.report.report import Finding, HostReport
 from bot.core.sweep.digest import FaultNotification
 from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import Pause
 from bot.core.trends.config_changes import ConfigChange
 from bot.core.trends.history import Baseline, KernelSetting, Point
 from bot.core.url_credentials import hide_credentials
+from bot.core.visit.totals import PackedTotals
 
 Decide = Callable[[ChangeRecord], Decision]
 Admit = Callable[[Sequence[ChangeRecord]], Admission]
@@ -174,6 +175,15 @@ class FleetHistory(Protocol):
         self, hosts: Sequence[str], *, sweep: str, last: int
     ) -> Mapping[str, Sequence[tuple[datetime, str]]]:
         """Every requested host's status in those of the `last` runs of a sweep that visited it, oldest first."""
+
+    async def totals(self, host: str) -> Sequence[PackedTotals]:
+        """The counter totals that are kept of a host's earlier visits. `visited` and `judged` store them."""
+
+    async def put_totals(self, host: str, totals: PackedTotals, at: datetime) -> None:
+        """Store the totals of a visit that is not part of a run, replacing those with the same key."""
+
+    async def events(self, hosts: Sequence[str], *, since: datetime) -> Mapping[str, Sequence[Finding]]:
+        """The events that ended at or after `since`, by host, oldest first. Hosts without any are left out."""
 
     async def keys(self, host: str) -> Sequence[str]:
         """The keys of the measures stored for a host."""

@@ -143,7 +143,14 @@ class Sweeper:
         async with asyncio.TaskGroup() as tasks:
             beating = tasks.create_task(reporter.run())
             hosts = await read_hosts(
-                paths, task, reporter.heard, at_once=self.concurrency, each=each, readers=self.readers
+                paths,
+                task,
+                reporter.heard,
+                at_once=self.concurrency,
+                each=each,
+                readers=self.readers,
+                history=self.annals.history,
+                sweep=sweep.name,
             )
             beating.cancel()
         mine, report = await self._store_result(sweep, run, task, hosts, seen, on_progress)

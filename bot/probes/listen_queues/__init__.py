@@ -11,9 +11,10 @@ import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import NamedTuple
+from typing import NamedTuple, Self
 
 from bot.core.text import sanitize_text
+from bot.core.visit.counters import CounterFacts, Increase, Totals, name_item
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Sampling, Scope
 from bot.core.visit.units import PerSecond, Seconds
 from bot.probes._server import Server, describe_server, split_server_configs
@@ -61,15 +62,31 @@ class Listener(InWorkload):
     """Id of its container, if that belongs to a Kubernetes pod; otherwise empty."""
     clients: list[str] = []  # noqa: RUF012 - pydantic copies defaults
     """The pods of this node that are connected to it, if it is the endpoint of a Service and `kube_proxy` was read."""
+    drops_now: int = 0
+    """Packets that this socket dropped during the visit; 0 unless `drops` was read twice."""
 
 
-class ListenFacts(PartialFacts):
+class ListenFacts(PartialFacts, CounterFacts):
     """Listening TCP sockets of the host, and of containers in which connections are waiting or were dropped."""
 
     listeners: list[Listener]
     """Listeners by namespace, port and address; the host's own first."""
     skipped: list[str] = []  # noqa: RUF012
     """Ids of the namespaces whose listeners were not read, because no connection can be waiting there."""
+
+    def list_totals(self) -> Totals:
+        # An empty item records that a namespace was considered: a listener that is missing there had no drops.
+        namespaces = (*self.skipped, *(listener.netns for listener in self.listeners))
+        dropping = {name_item(one.netns, one.inode): {"drops": one.drops} for one in self.listeners if one.drops}
+        return {netns: {} for netns in namespaces} | dropping
+
+    def restate(self, increase: Increase) -> Self:
+        listeners = []
+        for listener in self.listeners:
+            drops = increase.items.get(name_item(listener.netns, listener.inode), {}).get("drops", 0)
+            restated = {"drops_now": drops, "dropped_per_second": drops / increase.seconds}
+            listeners.append(listener.model_copy(update=restated))
+        return self.model_copy(update={"listeners": listeners})
 
 
 _NAMESPACE = re.compile(r"in (\d{1,20})(?: [\d.]{1,20})?")
@@ -109,6 +126,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> ListenFacts:
             description["clients"] = sorted(set().union(*used))
             was = drops.get(listener.inode)
             if seconds > 0 and was is not None and listener.drops is not None and listener.drops >= was:
+                description["drops_now"] = listener.drops - was
                 description["dropped_per_second"] = round((listener.drops - was) / seconds, 3)
             if listener.recv_q and listener.port in queues.waits:
                 description |= queues.waits[listener.port]

@@ -73,7 +73,7 @@ def check(command: Command) -> None:
 
 ACTIONS = {name: describe_action(action) for name, action in actions_of_netdiag().items()}
 CATALOG = Catalog(("node-1", "node-3"), ("ingress",), {"listen-queue": "Accept queues"}, INVENTORY, check, ACTIONS)
-HEALTHY = "node-3 is healthy. All 2 checks ran and found no problems."
+HEALTHY = "node-3 is healthy. No problems now; there is no earlier check. All 2 checks ran."
 
 
 @dataclass

@@ -209,11 +209,11 @@ def test_what_is_unknown_is_told_with_its_reason_and_remedy_and_never_as_healthy
 
 def test_a_healthy_host_says_how_much_was_checked_and_has_no_button() -> None:
     message = report_message(report(host()))
-    assert message.text == "node-3 is healthy. All 2 checks ran and found no problems."
+    assert message.text == "node-3 is healthy. No problems now; there is no earlier check. All 2 checks ran."
     off = report(host()).model_copy(update={"tuned": {"vrrp-moved": "off", "conntrack-full": "info"}})
     idle = host(healthy=(), idle={"ports": "it needs expect.ports in the inventory"})
     assert report_message(report(idle)).text == "No checks apply: it needs expect.ports in the inventory."
-    told = "node-3 is healthy. 2 checks ran and found no problems. 1 more disabled."
+    told = "node-3 is healthy. No problems now; there is no earlier check. 2 checks ran (1 more disabled)."
     assert report_message(off).text == told
     assert [block["type"] for block in message.blocks] == ["rich_text", "rich_text"]
 

@@ -21,13 +21,15 @@ from bot.core.diagnosis.kernel_settings import pack_config
 from bot.core.faults.fault import Fault, FaultStage, Notified
 from bot.core.faults.silence import Silence
 from bot.core.hosts.host import HostFailure
+from bot.core.report.events import MAX_EVENTS
 from bot.core.report.measure import Measure
-from bot.core.report.report import HostReport, Severity, Status
+from bot.core.report.report import Finding, HostReport, Period, Severity, Status
 from bot.core.sweep.digest import Digest, FaultNotification
 from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import Pause
 from bot.core.trends.history import Baseline, KernelSetting, Point
 from bot.core.trends.retention import Retention
+from bot.core.visit.totals import MAX_TOTALS, PackedTotals
 from bot.engine.ports.store import FleetHistory, Journal, JournalDown, Place, VisitResults
 from bot.engine.ports.value_kinds import EXPIRING_KINDS, PERMANENT_KINDS
 from tests import phrases
@@ -720,3 +722,34 @@ async def test_a_memory_that_is_down_says_so() -> None:
     ):
         with pytest.raises(JournalDown, match="unreachable"):
             await call
+
+
+def report_event(end: datetime, key: str = "run 1") -> HostReport:
+    event = Finding(
+        id="drops", playbook="test", severity=Severity.WARNING, scope={}, summary="dropped", cause="",
+        evidence={"count": 12}, fingerprint="f1", period=Period(start=end - HOUR, end=end),
+    )  # fmt: skip
+    totals = PackedTotals(key=key, body=end.isoformat())
+    return HostReport(host="node-1", status=Status.WARNING, findings=(event,), totals=totals)
+
+
+async def test_a_visit_replaces_its_totals_and_adds_its_events_until_they_expire(history: FleetHistory) -> None:
+    first, second = report_event(START), report_event(START + HOUR)
+    await history.visited(VisitResults(START, "r1", [first]))
+    await history.visited(VisitResults(START + HOUR, "r2", [second]))
+    assert await history.totals("node-1") == [second.totals]
+    assert await history.events(["node-1", "node-2"], since=START) == {"node-1": [*first.findings, *second.findings]}
+    assert await history.events(["node-1"], since=START + HOUR) == {"node-1": list(second.findings)}
+    await history.thin(START + 91 * DAY)
+    assert (await history.totals("node-1"), await history.events(["node-1"], since=START)) == ([], {})
+
+
+async def test_a_host_keeps_a_limited_number_of_totals_and_events(history: FleetHistory) -> None:
+    await history.visited(VisitResults(START, "r", [report_event(START, "sweep nightly")]))
+    for number in range(1, MAX_EVENTS + 1):
+        at = START + number * HOUR
+        await history.visited(VisitResults(at, f"r{number}", [report_event(at, f"run {number}")]))
+    newest = {f"run {MAX_EVENTS - back}" for back in range(MAX_TOTALS - 1)}
+    assert {totals.key for totals in await history.totals("node-1")} == {"sweep nightly", *newest}
+    kept = (await history.events(["node-1"], since=START))["node-1"]
+    assert (len(kept), kept[0]) == (MAX_EVENTS, *report_event(START + HOUR).findings)

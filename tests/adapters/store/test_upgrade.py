@@ -119,6 +119,20 @@ async def test_a_store_of_0_2_0_opens_with_all_its_records_and_hashes(tmp_path: 
     await store.close()
 
 
+async def test_a_store_of_schema_5_opens_with_its_history(tmp_path: Path) -> None:
+    old_store(tmp_path, 5)
+    now, host = datetime(2026, 12, 27, 1, 0, tzinfo=UTC), "recorded-node-3"
+    store = await Store.open(tmp_path, FakeClock(now))
+    history, since = store.history, now - timedelta(days=1)
+    drops = await history.series(host, 'listen-overflows {"namespace":"web/shop-6d4cf56db6-x7k2p"}', since=since)
+    assert [round(point.mean, -2) for point in drops] == [500] * 3
+    assert "accept-queue-overflow" in {fault.id for fault in await history.faults()}
+    assert [run.sweep for run in await history.fires() if run.digest] == ["queues"]
+    assert (await history.totals(host), await history.events([host], since=since)) == ([], {})
+    assert (await store.verify()).verdict is LogState.OK
+    await store.close()
+
+
 def beat(at: str) -> dict[str, str]:
     return {"owner": "bot-1", "at": at}
 
@@ -193,7 +207,7 @@ async def test_a_store_on_postgresql_learns_the_age_of_what_it_remembers(tmp_pat
         await connection.execute(
             text("ALTER TABLE memory DROP COLUMN at")
         )  # schema 2 has neither the column nor its index
-        await connection.execute(text("DROP TABLE config_changes"))
+        await connection.execute(text("DROP TABLE config_changes, counter_totals, events"))
         await connection.execute(text("UPDATE meta SET value = '2' WHERE key = 'schema'"))
         await connection.execute(text("UPDATE alembic_version SET version_num = '2'"))
     later = FakeClock(START + timedelta(days=100))

@@ -9,6 +9,7 @@ from pydantic import ValidationError
 from bot.adapters.files.playbooks.case_facts import build_facts
 from bot.adapters.files.strict_yaml import Document, ValuePath
 from bot.adapters.files.validate import find_valid_keys
+from bot.core.diagnosis.past import COUNTER_UNITS
 from bot.core.errors import suggest_name
 from bot.core.hosts.expected import EXPECTED_SECTIONS
 from bot.core.playbook.case import ExpectedFinding, PlaybookCase
@@ -111,7 +112,8 @@ def _check_expected(case: PlaybookCase, playbook: Playbook, used: set[str]) -> I
 
 def _check_finding(at: ValuePath, finding: ExpectedFinding, check: FindingCheck) -> Iterator[Named]:
     yield from _check_names((*at, "scope"), finding.scope, check.scope, f"{check.id} has no scope")
-    yield from _check_names((*at, "evidence"), finding.evidence, check.evidence, f"{check.id} has no evidence")
+    evidence = {**check.evidence, **COUNTER_UNITS} if check.past else check.evidence
+    yield from _check_names((*at, "evidence"), finding.evidence, evidence, f"{check.id} has no evidence")
     actions = {rule.action for offer in check.offers for rule in _list_steps(offer)}
     for number, offer in enumerate(finding.offers):
         if offer.action not in actions:

@@ -2,9 +2,10 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from typing import Any
 
 from bot.adapters.files.limited import decode_text, read_limited
 from bot.adapters.files.playbooks.case_facts import build_outcome
@@ -15,7 +16,9 @@ from bot.adapters.files.source import list_yaml_files
 from bot.adapters.files.strict_yaml import Document, load
 from bot.adapters.files.validate import validate_document
 from bot.core.diagnosis.diagnosis import add_cross_host_findings, diagnose_snapshot
+from bot.core.diagnosis.increase import read_totals
 from bot.core.diagnosis.kept_visit import KeptVisit, keep_visit, probes_to_keep
+from bot.core.durations import DAY
 from bot.core.errors import ConfigError, NetdiagError, suggest_name
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.core.playbook.case import OtherHost, PlaybookCase, find_differences
@@ -28,11 +31,13 @@ from bot.core.visit.probe_rules import find_host_change
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.core.visit.recording import Recording
 from bot.core.visit.snapshot import PreviousVisit, Snapshot, VisitResult
+from bot.core.visit.totals import Comparison, name_totals
 
 MAX_CASE = 1_000_000
 _NONCE = "0123456789abcdefghij"
 _RECORDING = re.compile(rb"^taken:", re.MULTILINE)
 _HEAD = 4_096
+_UPTIME = 30.0 * DAY
 _LONG_AGO = datetime(2026, 1, 1, tzinfo=UTC)
 
 
@@ -150,7 +155,7 @@ def replay_visit(case: PlaybookCase, file: Path, playbook: Playbook, probes: Pro
     given = {name: {} for name in _list_empty_probes(case, playbook, outcomes)} | case.facts
     outcomes.update({name: build_outcome(file, probes[name], value) for name, value in given.items()})
     ago = case.previous_visit_seconds_ago
-    return Snapshot(
+    snapshot = Snapshot(
         case.host or recording.host,
         _LONG_AGO,
         4.0,
@@ -162,6 +167,27 @@ def replay_visit(case: PlaybookCase, file: Path, playbook: Playbook, probes: Pro
         groups=case.groups,
         previous=None if ago is None else PreviousVisit(_LONG_AGO - timedelta(seconds=ago), ago),
     )
+    return snapshot if case.previous_facts is None else _add_previous_totals(snapshot, case, file, playbook, probes)
+
+
+def _add_previous_totals(
+    snapshot: Snapshot, case: PlaybookCase, file: Path, playbook: Playbook, probes: Probes
+) -> Snapshot:
+    """Have the visit compared with `previous_facts`, on a host that has not rebooted. Raises ConfigError."""
+    given, ago = case.previous_facts or {}, case.previous_visit_seconds_ago
+    if unknown := sorted(given.keys() - snapshot.outcomes.keys()):
+        raise ConfigError(f'{file}: previous_facts: {playbook.name} does not use the probe "{unknown[0]}"')
+
+    def at_uptime(uptime: float, facts: Mapping[str, Any]) -> Snapshot:
+        identity = {**case.facts.get("identity", {}), "uptime": uptime}
+        outcomes = {name: build_outcome(file, probes[name], value) for name, value in facts.items()}
+        outcomes["identity"] = build_outcome(file, probes["identity"], identity)
+        taken = snapshot.taken - timedelta(seconds=_UPTIME - uptime)
+        return replace(snapshot, taken=taken, outcomes={**snapshot.outcomes, **outcomes})
+
+    key = name_totals("", [playbook.name], case.params)
+    earlier = None if ago is None else read_totals(at_uptime(_UPTIME - ago, given), key)
+    return replace(at_uptime(_UPTIME, {}), comparison=Comparison([earlier] if earlier else []))
 
 
 def _list_empty_probes(case: PlaybookCase, playbook: Playbook, answered: Iterable[str]) -> Iterator[str]:

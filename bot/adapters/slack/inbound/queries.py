@@ -20,14 +20,16 @@ from bot.core.errors import RequestError
 from bot.core.faults.fault import Fault
 from bot.core.hosts.selector import select_hosts
 from bot.core.people import Actor
+from bot.core.report.events import drop_repeats
 from bot.core.report.report import Severity
 from bot.core.status.finding import HostState
 from bot.core.timestamps import format_timestamp
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.desks import SweepList
-from bot.engine.ports.store import Journal, JournalDown
+from bot.engine.ports.store import FleetHistory, Journal, JournalDown
 from bot.engine.status import read_related
+from bot.engine.trends.history_picture import LOOK_BACK
 
 ReadStatus = Callable[[], Awaitable[Sequence[tuple[str, str]]]]
 ReadFaults = Callable[[], Awaitable[Sequence[Fault]]]
@@ -54,6 +56,7 @@ class QueryCommands:
     notices: ApproverNotices | None = None
     by_hand: ReadFaults | None = None
     """Returns the open faults that need a manual fix. Raises JournalDown."""
+    history: FleetHistory | None = None
 
     async def answer(self, command: Command, actor: Actor) -> Message:
         now, target = self.clock.now(), command.target
@@ -149,7 +152,9 @@ class QueryCommands:
         event = AuditEvent("LogRead", actor.key, format_timestamp(now), None, {"what": f"the history of {target}"})
         with suppress(JournalDown):  # a full disk must stop changes but not reading
             await self.journal.append([event])
-        return answers.history_message(target, runs, records, now, await read_related(self.journal, records))
+        stored = await self.history.events([target], since=now - LOOK_BACK) if self.history else {}
+        related = await read_related(self.journal, records)
+        return answers.history_message(target, runs, records, now, related, events=drop_repeats(stored.get(target, ())))
 
     async def _find_runs(self, actor: str = "", host: str = "") -> list[answers.PastRun]:
         """Find runs in the newest part of the log, newest first: those of `actor`, or the results for `host` only."""

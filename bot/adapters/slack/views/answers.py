@@ -34,6 +34,8 @@ from bot.core.change.approval import ChangeRecord
 from bot.core.change.kill_switch import Standstill
 from bot.core.change.wording import label_steps, name_hosts
 from bot.core.hosts.host import Inventory
+from bot.core.report.events import describe_event
+from bot.core.report.report import Finding
 from bot.core.status.change import Records, change_status
 from bot.core.text import format_count, format_first_names
 
@@ -154,7 +156,13 @@ def list_changes(
 
 
 def history_message(
-    target: str, runs: Sequence[PastRun], records: Sequence[ChangeRecord], now: datetime, related: Records | None = None
+    target: str,
+    runs: Sequence[PastRun],
+    records: Sequence[ChangeRecord],
+    now: datetime,
+    related: Records | None = None,
+    *,
+    events: Sequence[Finding] = (),
 ) -> Message:
     rows = [
         text_line(
@@ -168,8 +176,10 @@ def history_message(
         for item in runs[:MAX_ROWS]
     ]
     changes = [_change_line(record, related or {}, now) for record in records[:MAX_ROWS]]
+    happened = [text_line(text_run(f"{describe_event(event)}.", most=400)) for event in reversed(events[-MAX_ROWS:])]
     blocks = [
         header_block(f"History of {target}"),
+        *([rich_text_block(bold_line("Events"), bullet_list(happened))] if happened else []),
         rich_text_block(bold_line("Diagnoses"), _rows_or_text(rows, "None in the audit log.")),
         rich_text_block(bold_line("Changes"), _rows_or_text(changes, "None have been proposed.")),
     ]

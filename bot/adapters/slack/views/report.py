@@ -93,7 +93,7 @@ def build_run_footer(verdict: Verdict, run: str, again: str, *, watch: bool = Fa
         blocks.append(rich_text_block(text_line(others)))
     blocks += build_expected_lines(verdict)
     wrong = bool(verdict.causes or verdict.unknown)
-    buttons = [run_button(SHOW_EVIDENCE, "Evidence", run)] if wrong or verdict.notes else []
+    buttons = [run_button(SHOW_EVIDENCE, "Evidence", run)] if wrong or verdict.notes or verdict.earlier else []
     wider = next((part.ask for part in verdict.unknown if part.ask), "")
     if wrong and 0 < len(wider or again) <= AGAIN_MAX:
         buttons.append(run_button(RUN_AGAIN, f"Diagnose {wider}" if wider else "Run again", wider or again))

@@ -21,6 +21,7 @@ from bot.adapters.slack.views.blocks import (
     text_run,
 )
 from bot.adapters.slack.views.next_step import NextStep, Since, find_next_step
+from bot.core.report.coverage import name_all_clear
 from bot.core.report.report import ManualStep, OpenFinding, Severity
 from bot.core.report.verdict import Unknown, Verdict, VerdictCause
 from bot.core.status.finding import GONE
@@ -36,6 +37,7 @@ SEVERITY_WORDS: Mapping[Severity, str] = {
 }
 MAX_STILL_OPEN = 3
 STILL_OPEN = "Still open"
+MAX_EARLIER = 3
 ACRONYMS = frozenset({"dns", "ipvs", "mtu", "udp", "vrrp"})
 NOTHING_SINCE = Since()
 
@@ -59,7 +61,7 @@ def _build_message(verdict: Verdict, footer: Sequence[Block], since: Since) -> M
     hurting = [(cause, step) for cause, step in steps if not step.cured]
     cured = [(cause, step) for cause, step in steps if step.cured]
     left = [one for one in verdict.still_open if since.status((one.host, one.fingerprint)).state not in GONE]
-    footer = (*_still_open_blocks(left, several=verdict.hosts > 1), *footer)
+    footer = (*_still_open_blocks(left, several=verdict.hosts > 1), *_earlier_blocks(verdict), *footer)
     if hurting:
         head, text, blocks = _open_blocks(verdict, hurting, cured, since)
     elif cured:
@@ -165,6 +167,14 @@ def _still_open_blocks(left: Sequence[OpenFinding], *, several: bool) -> Iterato
         yield rich_text_block(text_line(f"and {len(left) - MAX_STILL_OPEN} more"))
 
 
+def _earlier_blocks(verdict: Verdict) -> Iterator[Block]:
+    for event in verdict.earlier[:MAX_EARLIER]:
+        said = f"{event.host}: {event.said}." if verdict.hosts > 1 else f"{event.said}."
+        yield rich_text_block(bold_line("Earlier: ", text_run(said, most=400)))
+    if len(verdict.earlier) > MAX_EARLIER:
+        yield rich_text_block(text_line(f"and {len(verdict.earlier) - MAX_EARLIER} more under Evidence"))
+
+
 def _message_without_causes(verdict: Verdict, footer: Sequence[Block], left: Sequence[OpenFinding]) -> Message:
     """The message without findings. It says "healthy" only if every check could run."""
     if verdict.heading:
@@ -184,22 +194,26 @@ def _message_without_causes(verdict: Verdict, footer: Sequence[Block], left: Seq
         said = "No checks apply" if verdict.hosts else "There are no hosts to check"
         said = f"{said}: {verdict.idle}." if verdict.idle else f"{said}."
         return Message(notification_text(said), (rich_text_block(bold_line(said)), *footer))
-    what = "only informational findings" if verdict.notes else "no problems"
-    count = f"All {verdict.checks} checks ran" if verdict.checks > 1 else "The only check ran"
-    if verdict.off:
-        count, what = f"{format_count(verdict.checks, 'check')} ran", f"{what}. {verdict.off} more disabled"
-    head = f"{verdict.host} is healthy." if verdict.host else f"All {verdict.hosts} hosts are healthy."
-    said = f"{count} and found {what}."
+    head, said = _describe_health(verdict)
+    line = bold_line(f"{head} ", text_run(said))
+    more = [f"Still open: {one.harm}." for one in left[:1]] or [f"Earlier: {one.said}." for one in verdict.earlier[:1]]
+    return Message(notification_text(head, *(more or [said])), (rich_text_block(line), *footer))
+
+
+def _describe_health(verdict: Verdict) -> tuple[str, str]:
+    """The heading of a result without problems, and the checks and the period that it rests on."""
+    checks = format_count(verdict.checks, "check")
+    clear = f"{name_all_clear(verdict.covered, earlier=bool(verdict.earlier)).capitalize()}."
     if verdict.scope or verdict.still_open:
         names = format_first_names([name.upper() if name in ACRONYMS else name for name in verdict.scope], 3)
         fine = f"{names} {'is' if len(verdict.scope) == 1 else 'are'} fine" if names else "nothing new found"
-        head, said = (
-            f"{verdict.host or f'{verdict.hosts} hosts'}: {fine}",
-            f"({format_count(verdict.checks, 'check')}).",
-        )
-    line = bold_line(f"{head} ", text_run(said))
-    more = [f"Still open: {one.harm}." for one in left[:1]]
-    return Message(notification_text(head, said, *more), (rich_text_block(line), *footer))
+        return f"{verdict.host or f'{verdict.hosts} hosts'}: {fine}.", f"{clear} {checks} ran."
+    ran = f"All {checks} ran" if verdict.checks > 1 else "The only check ran"
+    if verdict.off:
+        ran = f"{checks} ran ({verdict.off} more disabled)"
+    notes = ", with only informational findings" if verdict.notes else ""
+    who = f"{verdict.host} is" if verdict.host else f"All {verdict.hosts} hosts are"
+    return f"{who} healthy{' now' if verdict.earlier else ''}.", f"{clear} {ran}{notes}."
 
 
 def _why_lines(cause: VerdictCause, *, past: bool) -> Iterator[Element]:

@@ -21,6 +21,7 @@ from bot.adapters.store.write_lock import Transactions
 from bot.core.faults.fault import ENDED_STAGES
 from bot.core.trends.config_changes import KEPT_FOR
 from bot.core.trends.retention import DAY, Retention, downsample_points, find_removed_series, floor_to_step
+from bot.core.visit.totals import TOTALS_KEPT_FOR
 from bot.engine.ports.value_kinds import EXPIRING_KINDS
 
 ROWS_PER_TRANSACTION = 5_000
@@ -64,6 +65,8 @@ def _select_old_rows(keep: Retention, now: datetime) -> Iterator[OldRows]:
     yield "pauses", tables.pauses, tables.pauses.c.until < year
     yield "settings", tables.settings, tables.settings.c.seen < year
     yield "settings", tables.config_changes, tables.config_changes.c.seen < now - KEPT_FOR
+    yield "counters", tables.counter_totals, tables.counter_totals.c.seen < now - TOTALS_KEPT_FOR
+    yield "counters", tables.events, tables.events.c.ended < now - timedelta(seconds=keep.visits)
     yield "norms", tables.norms, tables.norms.c.learnt < now - timedelta(seconds=keep.daily)
     # Filtering by kind lets the index skip all permanent values.
     memory = store_tables.memory

@@ -6,19 +6,20 @@ from datetime import datetime
 
 import structlog
 
-from bot.adapters.store.history import downsample, series, silences, visits
+from bot.adapters.store.history import counters, downsample, series, silences, visits
 from bot.adapters.store.history import sweep_runs as runs
 from bot.adapters.store.history.rows import split_items
 from bot.adapters.store.write_lock import Transactions
 from bot.core.faults.fault import Fault
 from bot.core.faults.silence import Silence
-from bot.core.report.report import HostReport
+from bot.core.report.report import Finding, HostReport
 from bot.core.sweep.digest import FaultNotification
 from bot.core.sweep.run import ACTIVE_PHASES, RunPhase, SweepRun
 from bot.core.sweep.sweep import Pause
 from bot.core.trends.config_changes import ConfigChange
 from bot.core.trends.history import Baseline, KernelSetting, Point
 from bot.core.trends.retention import Retention
+from bot.core.visit.totals import PackedTotals
 from bot.engine.ports.store import JournalDown, VisitResults
 
 log = structlog.get_logger()
@@ -121,6 +122,18 @@ class HistoryStore:
     async def config_changes(self, hosts: Sequence[str], *, since: datetime) -> Mapping[str, Sequence[ConfigChange]]:
         async with self._line.read_past() as connection:
             return await visits.get_changes(connection, hosts, since)
+
+    async def totals(self, host: str) -> Sequence[PackedTotals]:
+        async with self._line.read_past() as connection:
+            return await counters.get_totals(connection, host)
+
+    async def put_totals(self, host: str, totals: PackedTotals, at: datetime) -> None:
+        async with self._line.alone() as connection:
+            await counters.put_totals(connection, {host: totals}, at)
+
+    async def events(self, hosts: Sequence[str], *, since: datetime) -> Mapping[str, Sequence[Finding]]:
+        async with self._line.read_past() as connection:
+            return await counters.get_events(connection, hosts, since)
 
     async def keys(self, host: str) -> Sequence[str]:
         async with self._line.read_past() as connection:

@@ -93,6 +93,26 @@ config_changes = Table(
     Column("body", Text, nullable=False),
 )
 
+counter_totals = Table(
+    "counter_totals",
+    metadata,
+    Column("host", String(253), primary_key=True),
+    Column("key", String(512), primary_key=True),
+    Column("seen", Time, nullable=False),
+    Column("body", Text, nullable=False),
+)
+"""The counters of a host at the last visit of each sweep or run: see `PackedTotals`."""
+
+events = Table(
+    "events",
+    metadata,
+    Column("host", String(253), primary_key=True),
+    Column("ended", Time, primary_key=True, autoincrement=False),
+    Column("fingerprint", String(255), primary_key=True),
+    Column("body", LargeBinary, nullable=False),
+)
+"""Findings about a period in the past. `body` is the finding as JSON, compressed with zlib."""
+
 norms = Table(
     "norms",
     metadata,

@@ -10,6 +10,7 @@ from sqlalchemy import ColumnElement, bindparam, select, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from bot.adapters.store import rows
+from bot.adapters.store.history.counters import put_events, put_totals
 from bot.adapters.store.history.rows import escape_text, split_items, upsert_rows
 from bot.adapters.store.history.tables import config_changes, faults, settings, visits
 from bot.adapters.store.times import from_microseconds, to_microseconds
@@ -50,6 +51,8 @@ async def store_visits(connection: AsyncConnection, visited: VisitResults, *, to
         ]
         await upsert_rows(connection, visits, seen)
     await put_settings(connection, visited.hosts, visited.at)
+    await put_totals(connection, {host.host: host.totals for host in visited.hosts if host.totals}, visited.at)
+    await put_events(connection, visited.hosts)
     await put_faults(connection, visited.faults, _merge_notifications if told else _keep_stored_notifications)
 
 

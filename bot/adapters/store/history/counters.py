@@ -1,0 +1,68 @@
+"""Reads and writes the counter totals of visits, and the events that were found by comparing them."""
+
+import zlib
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+
+from sqlalchemy import Column, ColumnElement, Table, delete, func, select, tuple_
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from bot.adapters.store import rows
+from bot.adapters.store.history.rows import split_items, upsert_rows
+from bot.adapters.store.history.tables import counter_totals, events
+from bot.core.report.events import MAX_EVENTS, list_events_to_keep
+from bot.core.report.report import Finding, HostReport
+from bot.core.visit.totals import MAX_TOTALS, SWEEP_KEY, PackedTotals
+
+
+async def get_totals(connection: AsyncConnection, host: str) -> Sequence[PackedTotals]:
+    wanted = select(counter_totals).where(counter_totals.c.host == host)
+    return [PackedTotals(key=row["key"], body=row["body"]) for row in await rows.fetch_all(connection, wanted)]
+
+
+async def put_totals(connection: AsyncConnection, totals: Mapping[str, PackedTotals], at: datetime) -> None:
+    for hosts in split_items(list(totals)):
+        found = [{"host": host, "key": totals[host].key, "seen": at, "body": totals[host].body} for host in hosts]
+        await upsert_rows(connection, counter_totals, found)
+        of_sweep = counter_totals.c.key.startswith(SWEEP_KEY)
+        await _delete_surplus(connection, counter_totals, hosts, (of_sweep, counter_totals.c.seen), MAX_TOTALS)
+
+
+async def get_events(
+    connection: AsyncConnection, hosts: Sequence[str], since: datetime
+) -> Mapping[str, Sequence[Finding]]:
+    found: dict[str, list[Finding]] = defaultdict(list)
+    for some in split_items(hosts):
+        wanted = select(events).where(events.c.host.in_(some), events.c.ended >= since).order_by(events.c.ended)
+        for row in await rows.fetch_all(connection, wanted):
+            found[row["host"]].append(Finding.model_validate_json(zlib.decompress(row["body"])))
+    return dict(found)
+
+
+async def put_events(connection: AsyncConnection, hosts: Sequence[HostReport]) -> None:
+    for some in split_items(hosts):
+        found = {
+            (host.host, period.end, event.fingerprint): zlib.compress(event.model_dump_json().encode())
+            for host in some
+            for period, event in list_events_to_keep(host)
+        }
+        if found:
+            columns = ("host", "ended", "fingerprint", "body")
+            made = [dict(zip(columns, (*key, body), strict=True)) for key, body in found.items()]
+            await upsert_rows(connection, events, made)
+            await _delete_surplus(connection, events, [host for host, _, _ in found], (events.c.ended,), MAX_EVENTS)
+
+
+async def _delete_surplus(
+    connection: AsyncConnection,
+    table: Table,
+    hosts: Sequence[str],
+    worth: Sequence[ColumnElement[bool] | Column[datetime]],
+    most: int,
+) -> None:
+    """Keep only the `most` rows of each host that are highest in `worth`."""
+    place = func.row_number().over(partition_by=table.c.host, order_by=[part.desc() for part in worth])
+    ranked = select(*table.primary_key, place.label("place")).where(table.c.host.in_(set(hosts))).subquery()
+    surplus = select(*(ranked.c[column.name] for column in table.primary_key)).where(ranked.c.place > most)
+    await connection.execute(delete(table).where(tuple_(*table.primary_key).in_(surplus)))

@@ -1,0 +1,195 @@
+"""Finds events: problems that a host's counters recorded since an earlier visit, and that are not seen now.
+
+A finding with `past` is evaluated a second time, on facts whose increases and rates cover that whole period.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from typing import Any
+
+from bot.core.cel.variables import VariableValues
+from bot.core.diagnosis.checks import CheckedItem, PlainFacts, bind_items, collect_evidence
+from bot.core.diagnosis.increase import read_totals, restate_snapshot
+from bot.core.durations import DAY, format_duration
+from bot.core.graph import find_reachable
+from bot.core.playbook.names import COUNT
+from bot.core.playbook.params import bind_parameters
+from bot.core.playbook.playbook import FindingCheck, PastRule, Playbook
+from bot.core.report.events import COUNT_KEY, describe_period, is_counter_event
+from bot.core.report.fingerprint import scopes_agree
+from bot.core.report.report import EvidenceUnit, Finding, Period, Severity
+from bot.core.visit.probe import Unknown
+from bot.core.visit.snapshot import PreviousVisit, Snapshot
+from bot.core.visit.totals import SWEEP_KEY, PackedTotals, VisitTotals, choose_earlier, name_totals, precedes
+
+SINCE_BOOT_FACTOR = 10
+"""A total since boot has to be this many times `least`, because it may have built up over months."""
+STALE_AFTER = DAY
+"""In a diagnosis, an increase over a longer period is only `info`: it says little about the host today."""
+CLOCKS_AGREE = 60.0
+"""If the two clocks differ by more seconds than this over the period, the bot's clock has jumped."""
+_PERIOD_KEY = "period_seconds"
+COUNTER_UNITS = {COUNT_KEY: EvidenceUnit(label="Count"), _PERIOD_KEY: EvidenceUnit(label="Period", unit="seconds")}
+
+
+@dataclass(frozen=True, slots=True)
+class PastFacts:
+    """A host's facts with the counters taken over `period`. `earlier` is None if it starts at boot."""
+
+    seen: PlainFacts
+    period: Period
+    earlier: VisitTotals | None
+
+
+@dataclass(frozen=True, slots=True)
+class HostPast:
+    """The time that a visit covers. `fixes` has the shorter periods since each fix that was verified within it."""
+
+    now: VisitTotals
+    whole: PastFacts
+    fixes: Sequence[PastFacts]
+
+    @property
+    def previous(self) -> PreviousVisit | None:
+        return _date_visit(self.now, self.whole.earlier) if self.whole.earlier else None
+
+    def find_events(self, playbooks: Sequence[Playbook], params: Mapping[str, Any]) -> Iterator[Finding]:
+        for playbook in playbooks:
+            checks = [(check, check.past) for check in playbook.checks if check.past]
+            for check, rule in checks:
+                periods = [self.whole, *(fix for fix in self.fixes if _is_related(fix, check, playbooks))]
+                for past in periods:
+                    world = past.seen.expected_by(playbook).world(bind_parameters(playbook, params))
+                    for row in _evaluate_past(check, rule, world, since_boot=past.earlier is None):
+                        if past is _choose_period(periods, row.scope):
+                            yield _make_event(row, rule, past)
+
+    def select_earlier_events(self, findings: Sequence[Finding]) -> tuple[str, ...]:
+        """The fingerprints of the events that are not news, with their symptoms."""
+        events = [finding for finding in findings if is_counter_event(finding)]
+        known = {event.fingerprint for event in events if self._is_old_news(event)}
+        return tuple(
+            event.fingerprint for event in events if not known.isdisjoint((event.fingerprint, event.explained_by))
+        )
+
+    def _is_old_news(self, event: Finding) -> bool:
+        """Whether it may be very old, or is only the end of a problem that the previous visit found in progress.
+
+        A sweep decides the latter itself, because it may not have posted the problem yet.
+        """
+        earlier = self.whole.earlier
+        if event.period != self.whole.period:
+            return False
+        if earlier is None:
+            return True
+        if event.severity is Severity.INFO or self.now.key.startswith(SWEEP_KEY):
+            return False
+        return self.now.uptime - earlier.uptime > STALE_AFTER or event.fingerprint in earlier.states
+
+    def pack_totals(self, findings: Sequence[Finding]) -> PackedTotals:
+        """The totals to store. `findings` are those of the present."""
+        states = tuple(one.fingerprint for one in findings if not one.period and one.severity is not Severity.INFO)
+        return self.now.model_copy(update={"states": states}).pack()
+
+
+def _date_visit(now: VisitTotals, earlier: VisitTotals) -> PreviousVisit:
+    """The earlier visit's time by today's clock. The host's uptime decides if the bot's clock has jumped since."""
+    seconds = now.uptime - earlier.uptime
+    by_uptime = now.taken - timedelta(seconds=seconds)
+    agree = abs((by_uptime - earlier.taken).total_seconds()) <= CLOCKS_AGREE and earlier.taken < now.taken
+    return PreviousVisit(earlier.taken if agree else by_uptime, seconds)
+
+
+def compare_visits(
+    snapshot: Snapshot, seen: PlainFacts, playbooks: Sequence[Playbook], params: Mapping[str, Any]
+) -> HostPast | None:
+    """None if the visit is not to be compared, or if the host's boot id and uptime are unknown."""
+    if snapshot.comparison is None:
+        return None
+    kept, names = snapshot.comparison.kept, [playbook.name for playbook in playbooks]
+    totals = read_totals(snapshot, name_totals(snapshot.comparison.sweep, names, params))
+    if totals is None:
+        return None
+    # A parameter can exclude items, whose increase another run then still has to report.
+    now = totals.model_copy(update={"playbooks": () if params else tuple(names)})
+
+    def restate(earlier: VisitTotals | None) -> PastFacts:
+        counters = PlainFacts.of(restate_snapshot(snapshot, now, earlier)).plain
+        start = _date_visit(now, earlier).taken if earlier else now.taken - timedelta(seconds=now.uptime)
+        return PastFacts(replace(seen, plain={**seen.plain, **counters}), Period(start=start, end=now.taken), earlier)
+
+    earlier = choose_earlier(now, kept, names)
+    fixes = [one for one in kept if one.fixed and precedes(one, now) and (earlier is None or precedes(earlier, one))]
+    return HostPast(now, restate(earlier), [restate(one) for one in sorted(fixes, key=lambda one: one.uptime)])
+
+
+def _is_related(fix: PastFacts, check: FindingCheck, playbooks: Sequence[Playbook]) -> bool:
+    """Whether a check is the fixed finding, one of its symptoms or one of its causes."""
+    fixed = fix.earlier.fixed.id if fix.earlier and fix.earlier.fixed else ""
+    explains = {one.id: one.explains for playbook in playbooks for one in playbook.checks}
+    return fixed in check.explains or check.id in find_reachable([fixed], lambda name: explains.get(name, ()))
+
+
+def _choose_period(periods: Sequence[PastFacts], scope: Mapping[str, Any]) -> PastFacts:
+    """The period since the latest fix in this scope, so that what it fixed is not reported again."""
+    whole, *fixes = periods
+    here = [fix for fix in fixes if fix.earlier and fix.earlier.fixed and scopes_agree(fix.earlier.fixed.scope, scope)]
+    return here[-1] if here else whole
+
+
+def _evaluate_past(
+    check: FindingCheck, rule: PastRule, world: VariableValues, *, since_boot: bool
+) -> Iterator[CheckedItem]:
+    """Yield the items whose count is large enough. Missing evidence was already reported for the present."""
+    least = rule.least * (SINCE_BOOT_FACTOR if since_boot else 1)
+    for item in bind_items(check, world):
+        if isinstance(item, Unknown):
+            continue
+        count = rule.count.value(item)
+        if not isinstance(count, int | float) or count < least:
+            continue
+        traffic = rule.of.value(item) if rule.of else 0
+        if not isinstance(traffic, int | float) or count < rule.share * traffic:
+            continue
+        here = item.bind({COUNT: int(count)})
+        if any(condition.truth(here) is not True for condition in (check.where, rule.when) if condition):
+            continue
+        scope = {key: expression.value(here) for key, expression in check.scope.items()}
+        if not any(isinstance(value, Unknown) for value in scope.values()):
+            yield CheckedItem(check, here, truth=True, place=scope)
+
+
+def _make_event(row: CheckedItem, rule: PastRule, past: PastFacts) -> Finding:
+    check, seconds = row.check, (past.period.end - past.period.start).total_seconds()
+    when = describe_period(past.period) if past.earlier else f"since boot ({format_duration(seconds)} ago)"
+    said = rule.say.render(row.world)
+    # The finding's own figures describe the present, so only the names are kept.
+    names = {key: value for key, value in collect_evidence(check, row.world).items() if _is_name(value)}
+    return Finding(
+        id=check.id,
+        playbook=check.playbook,
+        severity=_choose_severity(rule, row.world),
+        title=check.title,
+        scope=row.scope,
+        summary=f"{said} {when}",
+        cause="A counter recorded this. It was not seen happening during the check.",
+        evidence={COUNT_KEY: row.world[COUNT], _PERIOD_KEY: round(seconds), **names},
+        fingerprint=row.fingerprint,
+        harm=rule.harm.render(row.world),
+        relief=check.words.relief.render(row.world),
+        short=f"{when[0].upper()}{when[1:]}, {said}.",
+        units=COUNTER_UNITS | {key: unit for key, unit in check.words.units.items() if key in names},
+        by_hand=row.render_steps(),
+        period=past.period,
+    )
+
+
+def _is_name(value: Any) -> bool:
+    if isinstance(value, list):
+        return all(map(_is_name, value))
+    return isinstance(value, str) and not value.startswith("unknown: ")
+
+
+def _choose_severity(rule: PastRule, world: VariableValues) -> Severity:
+    return Severity.WARNING if rule.warning is None or rule.warning.truth(world) is True else Severity.INFO

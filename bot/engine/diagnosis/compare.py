@@ -1,0 +1,49 @@
+"""Connects a diagnosis with the host's earlier visits: their counter totals, and the events that they found."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+import structlog
+
+from bot.core.hosts.host import Host
+from bot.core.report.events import RECENT, add_recent_events
+from bot.core.report.report import HostReport
+from bot.core.visit.snapshot import Snapshot, VisitResult
+from bot.core.visit.totals import Comparison
+from bot.engine.diagnosis.observe import HostReader
+from bot.engine.ports.clock import Clock
+from bot.engine.ports.store import FleetHistory, JournalDown
+
+log = structlog.get_logger()
+
+
+@dataclass(frozen=True, slots=True)
+class ComparingReader:
+    """Adds the stored totals to each visit. `sweep` is empty for a diagnosis."""
+
+    reader: HostReader
+    history: FleetHistory
+    sweep: str = ""
+
+    @property
+    def clock(self) -> Clock:
+        return self.reader.clock
+
+    async def look(self, host: Host, names: Sequence[str]) -> VisitResult:
+        seen = await self.reader.look(host, names)
+        if not isinstance(seen, Snapshot):
+            return seen
+        try:
+            kept = await self.history.totals(host.name)
+        except JournalDown as error:
+            # The report then covers only the sample, and the stored totals stay for the next visit.
+            log.warning("totals.not.read", host=host.name, why=str(error))
+            return seen
+        return replace(seen, comparison=Comparison([packed.unpack() for packed in kept], self.sweep))
+
+
+async def recall_events(history: FleetHistory, hosts: Sequence[HostReport], now: datetime) -> tuple[HostReport, ...]:
+    """Add the recent events that earlier visits found. Raises JournalDown."""
+    stored = await history.events([host.host for host in hosts], since=now - RECENT)
+    return tuple(add_recent_events(host, stored.get(host.host, ()), now) for host in hosts)

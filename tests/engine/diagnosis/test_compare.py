@@ -1,0 +1,373 @@
+"""Counters are compared between visits: by runs and by sweeps, across reboots, clock jumps and fixes."""
+
+from dataclasses import dataclass, field, replace
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from bot.adapters.files.playbooks.case_facts import build_outcome
+from bot.adapters.workers.answers import read_answer, write_answer
+from bot.core.diagnosis.diagnosis import diagnose_snapshot
+from bot.core.people import Actor
+from bot.core.report.report import Finding, HostReport, Period, Severity, Status
+from bot.core.report.request import RunRequest
+from bot.core.report.verdict import build_verdict
+from bot.core.trends.retention import Retention
+from bot.core.visit.snapshot import Snapshot
+from bot.core.visit.totals import Comparison
+from bot.engine.timeline import TimelineReader
+from tests.fakes.clock import START
+from tests.fakes.fleet import SWEEP, Fleet
+from tests.fakes.history import MemoryHistory
+from tests.fakes.remedy import World
+from tests.playbooks.shipped import PROBES, load_shipped
+
+HOST, POD = "4026531840", "4026532100"
+MINUTES = 60
+
+
+@dataclass
+class Namespace:
+    """A namespace with one nginx. `dropping` is the number of drops within a visit's own sample."""
+
+    pod: str = ""
+    started: float = 0.0
+    overflows: int = 0
+    accepted: int = 1_000
+    dropping: int = 0
+
+
+@dataclass
+class Site:
+    """One host, with the built-in playbooks for accept queues and SYN floods."""
+
+    fleet: Fleet = field(init=False)
+    uptime: float = 100_000.0
+    boot: str = "first"
+    namespaces: dict[str, Namespace] = field(default_factory=lambda: {HOST: Namespace()})
+
+    def __post_init__(self) -> None:
+        self.fleet = Fleet(1, playbooks={name: load_shipped()[name] for name in ("listen-queue", "syn-flood")})
+        self.fleet.eyes.hosts["node-1"] = self.read
+
+    def wait(self, seconds: float) -> None:
+        self.uptime += seconds
+        self.fleet.clock.tick(seconds)
+
+    def read(self) -> Snapshot:
+        facts: dict[str, Any] = {
+            "identity": {"boot_id": self.boot, "uptime": self.uptime},
+            "units": {},
+            "socket_fds": {},
+            "netns": {"namespaces": {}},
+            "tcp_ext": {"seconds": 3.0, "namespaces": {}},
+            "sysctl_net": {"namespaces": {}},
+            "listen_queues": {"listeners": []},
+        }
+        for inode, space in self.namespaces.items():
+            label = space.pod or "host"
+            owner = {"id": inode, "host": inode == HOST, "pod": space.pod, "start_time": int(100 * space.started)}
+            facts["netns"]["namespaces"][inode] = {**owner, "label": label}
+            quiet = ("TCPReqQFullDrop", "SyncookiesSent", "SyncookiesRecv", "SyncookiesFailed", "PassiveOpens")
+            dropped = ("ListenOverflows", "ListenDrops")
+            delta = dict.fromkeys(quiet, 0) | dict.fromkeys(dropped, space.dropping)
+            value = delta | dict.fromkeys(dropped, space.overflows) | {"PassiveOpens": space.accepted}
+            rate = {name: grown / 3 for name, grown in delta.items()}
+            facts["tcp_ext"]["namespaces"][inode] = {"value": value, "delta": delta, "rate": rate}
+            facts["sysctl_net"]["namespaces"][inode] = {"net.core.somaxconn": "4096", "net.ipv4.tcp_syncookies": "1"}
+            socket = {"netns": inode, "netns_label": label, "local": "0.0.0.0:80", "port": 80, "inode": 7, "wait": 0.0}
+            drops = {"drops": space.overflows, "dropped_per_second": space.dropping / 3}
+            facts["listen_queues"]["listeners"].append({**socket, **drops, "send_q": 128, "process": "nginx"})
+        outcomes = {name: build_outcome(Path("host"), PROBES[name], value) for name, value in facts.items()}
+        return Snapshot("node-1", self.fleet.clock.now(), 3.0, "key", outcomes)
+
+    def stall(self, drops: int = 623, inode: str = HOST) -> None:
+        """Ten minutes pass, with a stall in them."""
+        self.namespaces[inode].overflows += drops
+        self.wait(10 * MINUTES)
+
+    async def ask(self, *playbooks: str, **params: str) -> HostReport:
+        request = RunRequest(Actor("slack", "T0TEAM:U0DAVE"), "all", playbooks, params)
+        return (await self.fleet.desk().diagnose(request, lambda _: None)).hosts[0]
+
+    async def sweep(self) -> Status:
+        run = await self.fleet.sweep(SWEEP, after=0)
+        assert run.digest is not None
+        return next(status for status, hosts in run.digest.hosts.items() if hosts)
+
+
+def find_overflow(report: HostReport) -> Finding:
+    (found,) = [finding for finding in report.findings if finding.id == "accept-queue-overflow"]
+    return found
+
+
+async def test_an_increase_is_reported_with_its_period() -> None:
+    site = Site()
+    await site.ask()
+    site.stall()
+    report = await site.ask()
+    event = find_overflow(report)
+    assert (report.status, report.covered_since) == (Status.WARNING, START)
+    assert event.period == Period(start=START, end=START + timedelta(minutes=10))
+    assert event.summary == (
+        "nginx dropped 623 packets at a full accept queue on 0.0.0.0:80 (limit 128) between 09:00 and 09:10 UTC"
+    )
+    assert [one.explained_by for one in report.findings if one is not event] == [event.fingerprint]
+    assert (event.offers, event.id in report.healthy) == ((), False)
+
+
+async def test_an_event_has_the_fingerprint_of_the_state() -> None:
+    site = Site()
+    await site.ask()
+    site.stall()
+    event = find_overflow(await site.ask())
+    site.namespaces[HOST].dropping = 30
+    site.stall()
+    state = find_overflow(await site.ask())
+    assert (state.period, state.fingerprint) == (None, event.fingerprint)
+
+
+@pytest.mark.parametrize(
+    ("drops", "accepted", "status"),
+    [(9, 0, Status.OK), (10, 0, Status.WARNING), (623, 623_001, Status.OK), (623, 623_000, Status.WARNING)],
+)
+async def test_an_increase_is_judged_against_the_traffic(drops: int, accepted: int, status: Status) -> None:
+    site = Site()
+    await site.ask()
+    site.namespaces[HOST].accepted += accepted
+    site.stall(drops)
+    assert (await site.ask()).status is status
+
+
+@pytest.mark.parametrize(("total", "reported"), [(99, False), (100, True)])
+async def test_a_large_total_is_only_information_at_the_first_visit(total: int, reported: bool) -> None:
+    site = Site(namespaces={HOST: Namespace(overflows=total)})
+    report = await site.ask()
+    assert (report.status, report.covered_since, bool(report.findings)) == (Status.OK, None, reported)
+    assert all(one.summary.endswith("since boot (28 h ago)") for one in report.findings)
+    site.wait(MINUTES)
+    assert (await site.ask()).findings == ()
+
+
+async def test_counters_are_not_compared_across_a_reboot() -> None:
+    site = Site(uptime=100.0)
+    await site.ask()
+    site.boot = "second"
+    site.stall()
+    report = await site.ask()
+    assert (report.covered_since, find_overflow(report).severity) == (None, Severity.INFO)
+
+
+@pytest.mark.parametrize("jump", [-86_400, -300, 86_400 * 3])
+async def test_the_period_comes_from_the_uptime_if_the_clock_jumps(jump: int) -> None:
+    site = Site()
+    await site.ask()
+    site.fleet.clock.tick(jump)
+    site.stall()
+    event, now = find_overflow(await site.ask()), site.fleet.clock.now()
+    assert (event.severity, event.period) == (Severity.WARNING, Period(start=now - timedelta(minutes=10), end=now))
+
+
+async def test_an_increase_over_days_is_only_information_in_a_diagnosis() -> None:
+    site = Site()
+    await site.sweep()
+    site.wait(3 * 86_400)
+    site.stall()
+    assert find_overflow(await site.ask()).severity is Severity.INFO
+    assert await site.sweep() is Status.WARNING
+
+
+NEW = 100_001.0
+"""An uptime just after the first visit."""
+
+
+@pytest.mark.parametrize(
+    ("after", "count"),
+    [
+        (Namespace("shop/b", NEW, overflows=520, accepted=2_000), 520),
+        (Namespace("shop/a", NEW, overflows=520, accepted=5), 520),
+        (Namespace("shop/a", NEW, overflows=520, accepted=2_000), 20),
+        (Namespace("shop/a", 50.0, overflows=520, accepted=2_000), 20),
+    ],
+    ids=["another pod", "the pod's sandbox was replaced", "its process restarted", "the same"],
+)
+async def test_a_reused_namespace_inode_starts_from_zero(after: Namespace, count: int) -> None:
+    site = Site()
+    site.namespaces[POD] = Namespace("shop/a", 50.0, overflows=500)
+    await site.ask()
+    site.namespaces[POD] = after
+    site.wait(MINUTES)
+    assert find_overflow(await site.ask()).evidence["count"] == count
+
+
+@pytest.mark.parametrize(("started", "status"), [(NEW, Status.WARNING), (50.0, Status.OK)])
+async def test_a_namespace_that_was_not_read_before_counts_only_if_it_is_new(started: float, status: Status) -> None:
+    site = Site()
+    await site.ask()
+    site.namespaces[POD] = Namespace("shop/a", started, overflows=500)
+    site.wait(MINUTES)
+    assert (await site.ask()).status is status
+
+
+async def test_the_totals_of_a_namespace_go_with_it() -> None:
+    site = Site()
+    site.namespaces[POD] = Namespace("shop/a", 50.0, overflows=500)
+    await site.sweep()
+    del site.namespaces[POD]
+    site.wait(MINUTES)
+    await site.sweep()
+    (kept,) = await site.fleet.history.totals("node-1")
+    assert POD not in kept.unpack().model_dump_json()
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "count"), [(5_000, 40, 40), (5_000, 4_990, None), (2**32 - 10, 30, 40)], ids=str
+)
+async def test_a_counter_may_be_reset_or_wrap_around(before: int, after: int, count: int | None) -> None:
+    site = Site(namespaces={HOST: Namespace(overflows=before)})
+    await site.ask()
+    site.stall(after - before)
+    assert {one.evidence["count"] for one in (await site.ask()).findings} == ({count} if count else set())
+
+
+@pytest.mark.parametrize(
+    ("playbooks", "params"), [((), {}), (("listen-queue",), {}), (("syn-flood",), {}), ((), {"port": "443"})]
+)
+async def test_a_diagnosis_does_not_use_up_an_increase(playbooks: tuple[str, ...], params: dict[str, str]) -> None:
+    site = Site()
+    await site.sweep()
+    site.stall()
+    await site.ask(*playbooks, **params)
+    site.wait(MINUTES)
+    assert await site.sweep() is Status.WARNING
+    site.wait(MINUTES)
+    assert await site.sweep() is Status.OK
+
+
+@pytest.mark.parametrize(("playbooks", "params"), [(("syn-flood",), {}), ((), {"port": "443"})])
+async def test_a_partial_run_leaves_the_rest_to_a_full_one(playbooks: tuple[str, ...], params: dict[str, str]) -> None:
+    site = Site()
+    await site.ask()
+    site.stall()
+    assert (await site.ask(*playbooks, **params)).status is Status.OK
+    site.wait(MINUTES)
+    assert (await site.ask()).status is Status.WARNING
+
+
+async def test_an_event_that_a_sweep_found_is_shown_beside_the_verdict_for_some_hours() -> None:
+    site = Site()
+    await site.sweep()
+    site.stall()
+    await site.sweep()
+    site.wait(12 * MINUTES)
+    report = await site.fleet.ask()
+    verdict = build_verdict(report)
+    assert (verdict.causes, verdict.covered) == ((), "now, or since the last check 12 minutes ago")
+    assert [event.said for event in verdict.earlier] == [find_overflow(report.hosts[0]).summary]
+    site.wait(6 * 60 * MINUTES)
+    assert (await site.ask()).findings == ()
+
+
+async def test_a_first_visit_claims_only_its_sample() -> None:
+    report = await Site().fleet.ask()
+    assert report.summary is not None
+    assert report.summary.covered == "in a 3 s sample; there is no earlier check"
+
+
+async def test_the_end_of_a_problem_that_was_just_diagnosed_is_not_a_new_one() -> None:
+    site = Site(namespaces={HOST: Namespace(overflows=30, dropping=30)})
+    assert (await site.ask()).status is Status.CRITICAL
+    site.namespaces[HOST].dropping = 0
+    site.stall()
+    report = await site.ask()
+    assert (report.status, find_overflow(report).evidence["count"]) == (Status.OK, 623)
+
+
+async def test_the_history_has_the_drops_between_visits() -> None:
+    site = Site()
+    await site.sweep()
+    site.stall(600)
+    await site.sweep()
+    points = await site.fleet.history.series("node-1", 'listen-overflows {"namespace":"host"}', since=START)
+    assert [point.mean for point in points] == [0, 1]
+
+
+async def test_the_timeline_has_each_event_once_with_its_most_exact_period() -> None:
+    site = Site()
+    fleet = site.fleet
+    await site.sweep()
+    site.wait(5 * MINUTES)
+    await site.ask()
+    site.stall()
+    await site.ask()
+    site.wait(5 * MINUTES)
+    await site.sweep()
+    reader = TimelineReader(fleet.journal, fleet.history, fleet.policy, fleet.plans, fleet.clock, Retention())
+    timeline = await reader.read(list(fleet.inventory.hosts.values()), START)
+    (event,) = [event for event in timeline.events if "623" in event.text]
+    assert event.text.endswith("between 09:05 and 09:15 UTC")
+
+
+async def test_a_diagnosis_covers_only_its_sample_while_the_store_is_down() -> None:
+    site = Site()
+    await site.ask()
+    site.stall()
+    site.fleet.history.down = "disk full"
+    assert (await site.ask()).covered_since is None
+    site.fleet.history.down = ""
+    assert (await site.ask()).status is Status.WARNING
+
+
+async def test_a_workers_answer_has_the_totals_and_the_events() -> None:
+    site = Site()
+    await site.sweep()
+    site.stall()
+    kept = [packed.unpack() for packed in await site.fleet.history.totals("node-1")]
+    seen = replace(site.read(), comparison=Comparison(kept, SWEEP.name))
+    report = diagnose_snapshot(site.fleet.playbooks.values(), seen, {})
+    inventory = site.fleet.inventory
+    _, received = read_answer(write_answer(seen, report), inventory.hosts["node-1"], inventory, PROBES)
+    assert report.totals is not None
+    assert (received.totals, received.findings, received.covered_since) == (report.totals, report.findings, START)
+
+
+async def verify_fix(site: Site, folder: Path) -> None:
+    """Apply a real change, and keep the totals of its verification as those of a fix of the host's accept queue."""
+    world, history = World(folder), MemoryHistory()
+
+    def read_both() -> Snapshot:
+        seen = site.read()
+        return replace(world.snapshot(), taken=seen.taken, outcomes={**world.snapshot().outcomes, **seen.outcomes})
+
+    world.seen = read_both
+    bot = world.bot(history=history)
+    await bot.drive_one(await world.approved(bot))
+    (totals,) = [packed.unpack() for packed in await history.totals("node-3")]
+    assert totals.fixed is not None
+    assert (totals.fixed.id, totals.fixed.scope) == (world.playbook.checks[0].id, {"name": "it"})
+    fixed = totals.fixed.model_copy(update={"id": "accept-queue-overflow", "scope": {"netns": HOST}})
+    await site.fleet.history.put_totals("node-1", totals.model_copy(update={"fixed": fixed}).pack(), totals.taken)
+
+
+async def test_drops_from_before_a_fix_do_not_come_back(tmp_path: Path) -> None:
+    site = Site()
+    await site.sweep()
+    site.stall()
+    await verify_fix(site, tmp_path)
+    site.wait(MINUTES)
+    assert (await site.ask()).findings == ()
+    assert await site.sweep() is Status.OK
+
+
+async def test_a_fix_hides_neither_later_drops_nor_those_elsewhere(tmp_path: Path) -> None:
+    site = Site()
+    site.namespaces[POD] = Namespace("shop/a", 50.0)
+    await site.ask()
+    site.stall(623)
+    site.stall(77, POD)
+    await verify_fix(site, tmp_path)
+    site.stall(40)
+    found = [one for one in (await site.ask()).findings if not one.explained_by]
+    assert {one.scope["netns"]: one.evidence["count"] for one in found} == {HOST: 40, POD: 77}

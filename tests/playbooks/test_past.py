@@ -1,0 +1,61 @@
+"""Every built-in finding that reads a counter also covers the time between visits, or says why it does not."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from bot.adapters.files.playbooks.cases import diagnose_case, replay_visit
+from bot.core.diagnosis.checks import PlainFacts
+from bot.core.diagnosis.past import HostPast, PastFacts
+from bot.core.graph import find_reachable
+from bot.core.playbook.file_format import FindingSpec
+from bot.core.playbook.lint_words import MAX_HARM
+from bot.core.report.events import is_counter_event
+from bot.core.report.report import Finding, Period
+from bot.core.visit.totals import VisitTotals
+from tests.playbooks.shipped import PROBES, SPECS, load_shipped, read_cases
+
+COUNTER = re.compile(
+    r"\b(delta|rate|counter)\(|\.(delta|rate)\b|\.(carrier_flaps|tx_timeouts_new|dropped_per_second|drops_now)\b"
+    r"|kernel_tables\.cpus|packet_filter\.(denials|blocked)|\bq\.(drops|packets|overlimits)\b"
+)
+"""The ways to read a counter's increase. A new one has to be added here."""
+
+
+def reads_counter(finding: FindingSpec) -> bool:
+    conditions = " ".join(filter(None, (finding.each, finding.where, finding.when)))
+    names = find_reachable(re.findall(r"\w+", conditions), lambda name: re.findall(r"\w+", finding.let.get(name, "")))
+    return bool(COUNTER.search(" ".join([conditions, *(finding.let.get(name, "") for name in names)])))
+
+
+def test_a_finding_that_reads_a_counter_has_a_past_or_a_reason() -> None:
+    findings = [finding for spec in SPECS.values() if not spec.on_request for finding in spec.findings]
+    counting = [finding for finding in findings if reads_counter(finding)]
+    assert {finding.id for finding in findings if finding.past} <= {finding.id for finding in counting}
+    assert [one.id for one in counting if not (one.past or one.present_only)] == [], "add `past` or `present_only`"
+
+
+def list_events(name: str) -> Iterator[Finding]:
+    """The events of a playbook's cases. A case of the present counts too, with its sample as the period."""
+    playbook = load_shipped()[name]
+    checks = tuple(replace(one, past=replace(one.past, least=1)) for one in playbook.checks if one.past)
+    for file, case in read_cases(name).items():
+        yield from filter(is_counter_event, diagnose_case(case, file, playbook, PROBES).findings)
+        if case.expect.findings and not (case.expect.unknown or case.expect.undecided):
+            seen = replay_visit(case, file, playbook, PROBES)
+            totals = VisitTotals(key="", taken=seen.taken, boot="", uptime=1)
+            period = Period(start=seen.taken - timedelta(seconds=3), end=seen.taken)
+            past = HostPast(totals, PastFacts(PlainFacts.of(seen), period, totals), ())
+            yield from past.find_events([replace(playbook, checks=checks)], case.params)
+
+
+@pytest.mark.parametrize("name", [name for name, spec in SPECS.items() if any(one.past for one in spec.findings)])
+def test_every_past_makes_a_readable_event_in_some_case(name: str) -> None:
+    events = list(list_events(name))
+    assert {event.id for event in events} == {finding.id for finding in SPECS[name].findings if finding.past}
+    for event in events:
+        assert "unknown" not in f"{event.summary} {event.harm}", event.summary
+        assert 0 < len(event.harm) <= MAX_HARM, event.harm
