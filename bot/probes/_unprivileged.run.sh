@@ -12,9 +12,10 @@ choose_drop_command() { # uid, gid; sets $drop_command to the words that make $d
 
 find_drop_tool() { # sets $drop_tool; fails if this host cannot run a script without privileges
   [ -z "${drop_tool:-}" ] || return 0
-  command -v setsid >/dev/null && read_process_ids self || return
+  # The subshell preserves the caller's results of read_process_ids.
+  command -v setsid >/dev/null && own_euid=$(read_process_ids self && echo "$process_euid") || return
   # Any other login has no privileges to drop.
-  [ "$process_euid" = 0 ] || { drop_tool=none; return 0; }
+  [ "$own_euid" = 0 ] || { drop_tool=none; return 0; }
   # Each tool is tried, because the setpriv of busybox cannot change the user, and a user namespace may forbid it.
   for drop_tool in /usr/bin/setpriv /bin/setpriv nsenter; do
     choose_drop_command "$NOBODY" "$UNUSED_GROUP"

@@ -196,3 +196,8 @@ def test_only_a_privileged_process_counts_as_a_network_daemon(run: Run, start, p
     capable = [*AS_USER, "--inh-caps=+net_admin", "--ambient-caps=+net_admin"]
     pids = [start("cat"), start(*capable, "cat"), start(*AS_USER, "cat"), start(setuid), start("unshare", "-n", "cat")]
     assert [run(f"may_manage_network {pid} self").returncode == 0 for pid in pids] == [True, True, False, False, False]
+
+
+def test_may_read_preserves_the_process_ids_that_the_caller_has_read(run: Run, start: Callable[..., int]) -> None:
+    script = 'read_process_ids "$1"; may_read configuration; echo "$process_parent $process_uid"'
+    assert run(script, start(*AS_USER, "cat")).stdout == f"{os.getpid()} {USER}\n"
