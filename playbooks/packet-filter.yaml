@@ -405,7 +405,7 @@ findings:
       fault." : d.neighbor_discovery ? "IPv6 resolves link-layer addresses with ICMPv6, which passes through the firewall,
       unlike ARP. No rule accepts it, so IPv6 traffic cannot reach this host. In ip6tables, `-p icmp` does not match
       ICMPv6." : "A firewall rule's drop counter is increasing. The blocked traffic is internal, so this is not a scan
-      from the internet. If the rule is intended, silence this finding."}
+      from the internet. If the rule is intended, mark it as expected."}
     by_hand:
       - say: '{d.service != "" ? "Check the selector of Service " + d.service + " and the readiness of its pods" : ""}'
         run: kubectl get endpointslices --all-namespaces

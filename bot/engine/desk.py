@@ -16,7 +16,7 @@ from bot.core.change.policy import find_person
 from bot.core.change.wish import ChangeWish
 from bot.core.errors import ConfigError, RequestError
 from bot.core.faults.expected import set_aside_expected
-from bot.core.faults.silence import Silence
+from bot.core.faults.silence import Silence, omit_silenced_subjects
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.selector import select_hosts
 from bot.core.path.answer import PathReport
@@ -107,19 +107,21 @@ class DeskService:
                 return report
             quotes[host.name] = seen.quotes
             report = await paths.find_causes(host, report)
-            report = set_aside_expected(report, host, silences, task.playbooks, now)  # so that they get no fix
             if history is not None:
                 report = await ConfigHistory(self.observer, history, self.journal).add_evidence(host, report)
+            fixable = set_aside_expected(report, host, silences, task.playbooks, now)
+            automatic = ask.actor.kind in AUTOMATIC_ACTORS
+            findings = omit_silenced_subjects(fixable.findings, host, silences, now) if automatic else fixable.findings
             proposals = await propose_offers(
-                self.remedy, files.playbooks, host, seen, report.findings, ask.actor, task.run, held=held
+                self.remedy, files.playbooks, host, seen, findings, ask.actor, task.run, held=held
             )
-            report = report.model_copy(update={"proposals": proposals})
+            fixable = fixable.model_copy(update={"proposals": proposals})
             if held is None and paths.follower:
-                report = await add_flow_proposals(self.remedy, report, paths.follower.answers, ask.actor, task.run)
-            return report
+                fixable = await add_flow_proposals(self.remedy, fixable, paths.follower.answers, ask.actor, task.run)
+            return report.model_copy(update={"proposals": fixable.proposals})
 
         hosts = await read_hosts(paths, task, tell, at_once=self.concurrency, each=each, history=history)
-        hosts = set_aside_on_hosts(task, hosts, silences, now)  # again, for the findings that compare hosts
+        hosts = set_aside_on_hosts(task, hosts, silences, now)
         report = build_report(task, hosts, self.clock.now())
         await record_run(self.journal, ask, report)
         if self.annals is not None:
@@ -127,6 +129,7 @@ class DeskService:
             with suppress(JournalDown):
                 left = await read_still_open(self.annals.history, self.journal, hosts, checked_scope(task))
                 recalled = await recall_events(self.annals.history, hosts, self.clock.now())
+                recalled = tuple(set_aside_on_hosts(task, recalled, silences, now))
                 report = build_report(task, recalled, self.clock.now()).model_copy(update={"still_open": left})
         # Quoted lines are added last, so that nothing that is stored or posted has them.
         return add_quoted_lines(report, quotes) if ask.quote_logs else report

@@ -1,7 +1,7 @@
 """Parses, authorizes and matches silences. One without an end marks a finding as expected: see `expected`."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from types import MappingProxyType
@@ -22,7 +22,8 @@ from bot.core.faults.finding_selector import (
 from bot.core.hosts.host import Host
 from bot.core.hosts.selector import selector_includes
 from bot.core.people import Standing
-from bot.core.report.subject import GENERAL_KEYS, TO, Subject
+from bot.core.report.report import Finding
+from bot.core.report.subject import GENERAL_KEYS, TO, Subject, describe_subject
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
 
@@ -189,3 +190,15 @@ def find_silence(
         and selector_includes(silence.hosts, host)
     ]
     return max(held, key=lambda silence: silence.until, default=None)
+
+
+def omit_silenced_subjects(
+    findings: Sequence[Finding], host: Host, silences: Sequence[Silence], now: datetime
+) -> list[Finding]:
+    """The findings without those that only a specific silence covers. Other silences are found by the id alone."""
+    return [
+        finding
+        for finding in findings
+        if find_silence(silences, host, finding.id, now)
+        or not find_silence(silences, host, finding.id, now, describe_subject(finding, findings))
+    ]

@@ -55,7 +55,7 @@ class VerdictCause(FrozenModel):
     refused: str = ""
     by_hand: tuple[ManualStep, ...] = ()
     news: str = ""
-    """In a sweep, the kind of update: "New", "Worse"."""
+    """In a sweep, the kind of update: "New", "Worse". In a watch, that it has stopped."""
     symptoms: tuple[str, ...] = ()
     """In a sweep, the impact of its symptoms."""
     known: bool = False
@@ -136,7 +136,7 @@ def build_verdict(report: Report) -> Verdict:
                 # An info-level cause is presented through its worst symptom.
                 shown = worst if finding.severity is Severity.INFO else finding
                 groups.setdefault((finding.playbook, finding.id), []).append((host, shown, worst.severity))
-    causes = [_build_cause(found) for found in groups.values()]
+    causes = [_build_cause(found, watched=report.watch is not None) for found in groups.values()]
     unknown = _group_unknown(report.hosts)
     unsure = {name for part in unknown for name in part.hosts} | {one.host for one in report.still_open}
     checks = len({name for host in report.hosts for name in host.healthy})
@@ -225,7 +225,7 @@ def _is_absent(ident: str, mark: str, host: HostReport) -> bool:
     )
 
 
-def _build_cause(found: Sequence[tuple[HostReport, Finding, Severity]]) -> VerdictCause:
+def _build_cause(found: Sequence[tuple[HostReport, Finding, Severity]], *, watched: bool) -> VerdictCause:
     found = sorted(found, key=lambda part: SEVERITY_RANK[part[2]])
     host, first, severity = found[0]
     proposals = {
@@ -237,7 +237,9 @@ def _build_cause(found: Sequence[tuple[HostReport, Finding, Severity]]) -> Verdi
     refused = "" if fixes else next((proposal.refused for proposal in proposals.values() if proposal.refused), "")
     places = tuple((at.host, finding.fingerprint) for at, finding, _ in found)
     several = len({name for name, _ in places}) > 1
+    stopped = watched and all(finding.period for _, finding, _ in found)
     return VerdictCause(
+        news="Not seen in the last visit" if stopped else "",
         id=first.id,
         severity=severity,
         harm=first.harm or first.title or first.id,

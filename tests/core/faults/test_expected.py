@@ -1,9 +1,10 @@
 """Accepting one finding takes exactly that finding out of a report."""
 
+from datetime import timedelta
 from typing import Any
 
 from bot.core.faults.expected import list_candidates, set_aside_expected
-from bot.core.faults.silence import FOREVER, Silence
+from bot.core.faults.silence import FOREVER, Silence, omit_silenced_subjects
 from bot.core.hosts.host import Host
 from bot.core.report.report import Finding, HostReport, Severity, Status, UndecidedFinding
 from tests.adapters.slack.fake_slack import finding
@@ -76,3 +77,9 @@ def test_a_symptom_that_only_informs_goes_with_its_cause_until_it_becomes_a_warn
     worse = note.model_copy(update={"severity": Severity.WARNING})
     assert accept(report(RULE, note), report(RULE, note)).findings == ()
     assert accept(report(RULE, note), report(RULE, worse)).status is Status.WARNING
+
+
+def test_an_alert_gets_no_fix_for_a_silenced_destination_but_does_for_another() -> None:
+    silence = Silence("s1", "web", "to=203.0.113.0/24", "alice", "rack move", START, START + timedelta(hours=1))
+    moved, other = flow("203.0.113.80", "orders"), flow("10.30.0.55", "orders")
+    assert omit_silenced_subjects([moved, other], HOST, [silence], START) == [other]

@@ -48,6 +48,7 @@ async def test_a_fault_that_is_over_by_the_last_visit_is_reported_with_its_count
     (fault,) = await fleet.history.faults(since=begun)
     status = finding_status(fault, (), found=parse_timestamp(build_verdict(report).started))
     assert status.state is FindingState.OPEN, "the last visit alone does not show that it is resolved"
+    assert [cause.news for cause in build_verdict(report).causes] == ["Not seen in the last visit"]
     assert "queue-full" not in host.healthy
     assert (told[-1].done, told[-1].total, told[-1].say) == (30, 30, "3 visits, 1 problem so far")
 

@@ -138,7 +138,10 @@ def find_next_step(cause: VerdictCause, since: Since) -> NextStep:
     shared = [follow_fix(fix.change, since.records, since.now) for fix in cause.fixes]
     steps = [step for one in found for step in one.fixes]
     steps += [step for step in shared if step and _place_of(step.record) not in cause.places]
-    expected = sum(one.state not in GONE and one.fault is not None and one.fault.expected for one in found)
+    expected = sum(
+        one.state not in GONE and place in since.faults and since.faults[place].expected
+        for place, one in zip(cause.places, found, strict=True)
+    )
     if cured + expected == len(found):
         return _EXPECTED if expected else _describe_cure(steps)
     active = [step for step in steps if step.stage is not FixStage.CURED]
