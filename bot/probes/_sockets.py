@@ -49,6 +49,13 @@ def parse_ip(text: str) -> str:
     return str(ipaddress.ip_address(require_address(text).partition("%")[0]))
 
 
+def parse_socket_address(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address:
+    """Parse the 8 or 32 hex digits of an address in /proc/net/tcp, which are little-endian words."""
+    packed = bytes.fromhex(text)
+    address = ipaddress.ip_address(b"".join(packed[at : at + 4][::-1] for at in range(0, len(packed), 4)))
+    return getattr(address, "ipv4_mapped", None) or address
+
+
 def parse_seconds(text: str) -> float:
     """Parse a decimal fraction. Raises ParseError."""
     if not re.fullmatch(r"[0-9]{1,12}(\.[0-9]{1,6})?", text):

@@ -12,7 +12,7 @@ from bot.core.firewall.rules import Action, Match, Ruleset, Step
 from bot.core.firewall.walk import Outcome, TooComplexError, Walk
 from bot.core.visit.probe import NONE, Facts, JoinedFacts
 from bot.probes._blocked import RuleKey, name_rule
-from bot.probes._sockets import parse_ip
+from bot.probes._sockets import parse_ip, parse_socket_address
 from bot.probes.listen_queues import ListenFacts
 
 MAX_CLIENTS = 12
@@ -60,19 +60,13 @@ def parse_guest_listeners(lines: Sequence[str]) -> set[Target]:
         for row in filter(None, map(_HOLDS.fullmatch, lines))
     ]
     served = [
-        (row[1], _parse_socket_address(row[2]), int(row[3], 16)) for row in filter(None, map(_SERVES.fullmatch, lines))
+        (row[1], parse_socket_address(row[2]), int(row[3], 16)) for row in filter(None, map(_SERVES.fullmatch, lines))
     ]
     return {
         (address, port)
         for (holder, address), (server, bound, port) in product(held, served)
         if server == holder and (bound == address or bound.is_unspecified)
     }
-
-
-def _parse_socket_address(text: str) -> Address:
-    """Parse an address of /proc/net/tcp, which consists of little-endian words."""
-    packed = bytes.fromhex(text)
-    return ip_address(b"".join(packed[at : at + 4][::-1] for at in range(0, len(packed), 4)))
 
 
 def list_own_listeners(networks: Collection[Interface], seen: JoinedFacts) -> set[Target]:

@@ -16,6 +16,7 @@ from bot.core.visit.program import compose_library, compose_probe_file
 from bot.core.visit.scripts import read_script
 from bot.engine.diagnosis.check_access import SCRIPTS
 from bot.engine.diagnosis.observe import SUDO_RULE
+from bot.probes.failing_flows.second_look import IDLE_LOGS, RARE_FAILURES
 from bot.probes.listen_queues import EVERY_LISTENER
 from bot.probes.sysctl_net import widen_probe
 
@@ -51,7 +52,7 @@ def list_files(
         requests.__name__, "gate.sh", **places, PROTOCOL=PROTOCOL, MAX_PER_HOUR=MAX_PER_HOUR, REINSTALL=REINSTALL
     )
     scripts = {"hello": HELLO, "greet": 'echo "netdiag-hello $1"', "preflight": PREFLIGHT, **SCRIPTS}
-    variants = (*probes.catalog().values(), EVERY_LISTENER, widen_probe(""))
+    variants = (*probes.catalog().values(), EVERY_LISTENER, RARE_FAILURES, IDLE_LOGS, widen_probe(""))
     library, targets = list_library_files(layout), read_script(requests.__name__, "targets.sh")
     return {
         "gate": f"#!/bin/sh\n{gate}",

@@ -112,7 +112,7 @@ def compare_visits(
     if totals is None:
         return None
     # A parameter can exclude items, whose increase another run then still has to report.
-    now = totals.model_copy(update={"playbooks": () if params else tuple(names)})
+    now = totals.model_copy(update={"playbooks": () if params else tuple(names), "memory": snapshot.comparison.memory})
 
     def restate(earlier: VisitTotals | None) -> PastFacts:
         counters = PlainFacts.of(restate_snapshot(snapshot, now, earlier)).plain

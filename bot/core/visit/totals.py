@@ -7,7 +7,7 @@ therefore does not use up an increase that the sweep has yet to report.
 import base64
 import zlib
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -56,6 +56,8 @@ class VisitTotals(FrozenModel):
     pinned: tuple[str, ...] = ()
     """Namespaces that existed without a process, and so were not read."""
     probes: Mapping[str, Mapping[str, Mapping[str, int]]] = Field(default_factory=dict)
+    memory: Mapping[str, Any] = Field(default_factory=dict)
+    """By probe, what it remembers of this and earlier visits. Unlike counters, that also holds after a reboot."""
 
     def pack(self) -> "PackedTotals":
         body = base64.b64encode(zlib.compress(self.model_dump_json().encode(), 1)).decode()
@@ -78,6 +80,8 @@ class Comparison:
 
     kept: Sequence[VisitTotals] = ()
     sweep: str = ""
+    memory: Mapping[str, Any] = field(default_factory=dict)
+    """What is to be stored with this visit's totals."""
 
 
 def name_totals(sweep: str, playbooks: Sequence[str], params: Mapping[str, Any]) -> str:

@@ -1,7 +1,7 @@
 """Connects a diagnosis with the host's earlier visits: their counter totals, and the events that they found."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime
 
 import structlog
@@ -12,6 +12,7 @@ from bot.core.report.report import HostReport
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.core.visit.totals import Comparison
 from bot.engine.diagnosis.observe import HostReader
+from bot.engine.diagnosis.recall_traffic import recall_traffic
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import FleetHistory, JournalDown
 
@@ -40,7 +41,7 @@ class ComparingReader:
             # The report then covers only the sample, and the stored totals stay for the next visit.
             log.warning("totals.not.read", host=host.name, why=str(error))
             return seen
-        return replace(seen, comparison=Comparison([packed.unpack() for packed in kept], self.sweep))
+        return await recall_traffic(self.reader, host, seen, Comparison([one.unpack() for one in kept], self.sweep))
 
 
 async def recall_events(history: FleetHistory, hosts: Sequence[HostReport], now: datetime) -> tuple[HostReport, ...]:

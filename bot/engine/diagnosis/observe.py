@@ -112,6 +112,10 @@ class Observer:
     async def glance(self, host: Host, names: Sequence[str]) -> VisitResult:
         return await replace(self, window=GLANCE).look(host, names)
 
+    async def look_again(self, host: Host, variant: Probe[Any]) -> VisitResult:
+        """Run a variant of a probe in a visit of its own."""
+        return await replace(self, probes={**self.probes, variant.name: variant}).glance(host, [variant.name])
+
     async def run_probes(self, host: Host, names: Sequence[str]) -> RawVisit:
         probes = visit.with_dependencies(names, self.probes)
         if started := self.started.pop(host.name, None):

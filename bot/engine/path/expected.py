@@ -8,6 +8,7 @@ import asyncio
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from typing import Any
 
 from bot.core.hosts.host import Host, HostFailure
 from bot.core.path.answer import PathReport
@@ -19,7 +20,7 @@ from bot.core.report.measure import Measure
 from bot.core.report.report import Finding, HostReport
 from bot.core.trends.baseline import compute_baseline
 from bot.core.trends.forecast import LOOK_BACK
-from bot.core.visit.probe import Unknown
+from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.snapshot import ProbeOutcome, VisitResult
 from bot.engine.diagnosis.run import PlannedRun, record_path
 from bot.engine.path.follow import FlowFollower
@@ -78,6 +79,9 @@ class ExpectedPaths:
         if len(others) == len(names) or isinstance(seen, HostFailure):
             return seen
         return replace(seen, outcomes={**seen.outcomes, PROBE.name: await self._try(host)})
+
+    async def look_again(self, host: Host, variant: Probe[Any]) -> VisitResult:
+        return await self.service.observer.look_again(host, variant)
 
     async def _try(self, host: Host) -> ProbeOutcome:
         places = [

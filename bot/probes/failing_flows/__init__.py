@@ -5,12 +5,13 @@ briefly for resets, ICMP errors and unanswered SYNs, and reads the host's unrepl
 compared rather than sockets, because clients time out and retry.
 """
 
+import re
 from collections.abc import Iterator, Sequence
 
 from bot.core.path.internal import is_internal
 from bot.core.text import format_first_names
 from bot.core.visit.probe import Cost, JoinedFacts, ParseError, Probe, Reading, Sampling, Scope
-from bot.probes._sockets import SocketGroup
+from bot.probes._sockets import SocketGroup, parse_socket_address
 from bot.probes._text import explain_barred, get_known_facts, require_evidence, split_barred
 from bot.probes.failing_flows.facts import (
     ClosingServer,
@@ -22,7 +23,7 @@ from bot.probes.failing_flows.facts import (
     StalledListener,
 )
 from bot.probes.failing_flows.logs import split_logs
-from bot.probes.failing_flows.outages import list_closed_ports, mark_total_failure
+from bot.probes.failing_flows.outages import list_closed_ports, list_working, mark_total_failure, name_destination
 from bot.probes.failing_flows.place import Place
 from bot.probes.failing_flows.rows import SKIPPED, Heard, NamespaceRows, Unreplied, parse_rows
 from bot.probes.failing_flows.script import GATHER, SCRIPT
@@ -43,6 +44,7 @@ MIN_WINDOWS, MAX_WINDOWS = {"own": 0.6, "peer": 0.2, "buffer": 0.2}, 3
 """Windows that a limited transfer moves per round trip. For a sender, the kernel has already named the limit."""
 LISTINGS = 3
 _NO_REPLY = {"ignored": "inbound", "unanswered": "forwarded"}
+_USES = re.compile(r"uses ([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})")
 IDLE_TICKS = 3
 """Clock ticks of CPU time in 0.3 s up to which a server is idle."""
 
@@ -54,7 +56,8 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
     if not text.startswith("read "):
         raise ParseError(f"expected the number of namespaces, got {text[:60]!r}")
     lines, logs = split_logs(text)
-    namespaces, unreplied = parse_rows(lines[1:])
+    namespaces, unreplied = parse_rows(line for line in lines[1:] if not _USES.fullmatch(line))
+    working = {(str(parse_socket_address(row[1])), int(row[2], 16)) for row in map(_USES.fullmatch, lines) if row}
     labels, known = label_namespaces(seen), get_namespaces(seen)
     places = {key: Place(key, space.label, 0 if space.host else space.pid) for key, space in known.items()}
     flows: list[FailingFlow] = []
@@ -64,6 +67,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
     full: list[FullServer] = []
     closing: list[ClosingServer] = []
     queued: list[QueuedTransfer] = []
+    closed: list[FailingFlow] = []
     for netns, rows in namespaces.items():
         place = places.get(netns) or Place(netns, labels[netns], 0)
         for group in rows.groups.values():
@@ -72,13 +76,15 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
             elif flow := _judge_sockets(place, group, rows, seen):
                 flows.append(flow)
         flows += filter(None, (_judge_packets(place, heard, rows, seen) for heard in rows.heard))
-        flows += (flow for flow in list_closed_ports(place, rows, seen, rare=False) if flow.confirmed)
+        closed += list_closed_ports(place, rows, seen, rare=False)
+        working |= set() if place.pid else list_working(rows)
         unanswered += _list_unanswered(place, rows)
         flows += _list_queries(place, rows)
         full += _list_full_servers(place, rows)
         closing += _list_closing_servers(place, rows)
         queued += _list_queued(place, rows)
         transfers += {(one.peer, one.port): one for one in _list_transfers(place, rows)}.values()
+    flows += (flow for flow in closed if flow.confirmed)
     flows += filter(None, (_judge_unreplied(list(places.values()), one, seen) for one in unreplied))
     destinations = {(flow.to, flow.port) for flow in flows}  # sockets and conntrack entries are better evidence
     flows += (flow for flow in unanswered if (flow.to, flow.port) not in destinations)
@@ -93,6 +99,8 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
         full_servers=full,
         closing_servers=closing,
         queued=queued,
+        working=[name_destination(*one) for one in sorted(working)],
+        closed_ports=[flow for flow in closed if not flow.confirmed and not flow.pid][:MAX_FLOWS],
         unseen=unseen,
         **logs,
     )

@@ -218,5 +218,9 @@ class FailingFlowsFacts(PartialFacts):
     """Bursts of messages about a limit in the last 30 minutes that are over; the latest five of each log."""
     earlier_errors: list[LoggedLimit] = Field(default_factory=list)
     """The same for network errors that were repeated at least four times, with pauses of at most three seconds."""
+    working: list[str] = Field(default_factory=list)
+    """Servers that the host's own namespace has connected to, as "ADDRESS PORT"; a sample on a busy host."""
+    closed_ports: list[FailingFlow] = Field(default_factory=list)
+    """Refused attempts at the host's own closed ports that may be a scan; at most 20."""
     unreadable_logs: list[str] = Field(default_factory=list)
     """Recently written logs that only root could read, and that another user could replace; five per owner."""

@@ -42,6 +42,10 @@ function failing_flows(   i, k, now, before, word, was, grew, silent, queued, wh
   }
   if (SAMPLE == 1) return
   say("read " SPACES)
+  if (OWN && counter(net(OWN, "snmp"), "Tcp", "ActiveOpens") > 0) {
+    failing_flows_list_used(net(OWN, "tcp"))
+    if (tcp6_sockets(OWN)) failing_flows_list_used(net(OWN, "tcp6"))
+  }
   if (serving) ask("0 0 logs")
   else say("idle")
   # namespaces with errors come before those that are only busy
@@ -68,6 +72,16 @@ function failing_flows_counters(i,   snmp, ext, six, timeouts, handshakes, error
   on = i == OWN ? counter(snmp, "Ip", "ForwDatagrams") + counter6(six, "Ip6OutForwDatagrams") : 0
   return timeouts "," handshakes "," errors "," opens "," segments "," sent "," received "," on "," aborts "," \
     closed "," waits "," data "," connects
+}
+# The servers with an established or recently closed connection. Ports from 32768 up belong to clients.
+function failing_flows_list_used(path,   line, word, rows, listens, told) {
+  while (rows++ < FAILING_FLOWS_MAX_ROWS && (getline line <path) > 0) {
+    if (line !~ / 0A [0-9A-F]+:|:[0-7][0-9A-F][0-9A-F][0-9A-F] 0[16] /) continue
+    split(line, word); sub(/.*:/, "", word[2])
+    if (word[4] == "0A") listens[word[2]] = 1
+    else if (!(word[2] in listens) && !told[word[3]]++ && failing_flows_used++ < FAILING_FLOWS_MAX_USED) say("uses " word[3])
+  }
+  close(path)
 }
 function failing_flows_find(i, table, pattern,   k, path, line, rows, found) { # for TCP, only among the listeners
   for (k = 0; k < 2 && !found; k++) {

@@ -11,6 +11,10 @@ from bot.probes._unprivileged import split_not_read
 from bot.probes.failing_flows.facts import LoggedLimit
 
 IDLE = "the logs were not searched, because the host is idle"
+LOG_FIELDS = (
+    "logged_limits", "logged_errors", "earlier_limits", "earlier_errors", "unreadable_logs", "logs_not_read",
+    "logs_denied", "idle",
+)  # fmt: skip
 _MESSAGE = re.compile(r"(?:earlier ([0-9]{1,6}) )?(logged|erring|gateway) (\S+) ([0-9]{1,6}) (.*)")
 
 

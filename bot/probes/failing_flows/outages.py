@@ -38,6 +38,10 @@ def mark_total_failure(flow: FailingFlow, rows: NamespaceRows, seen: JoinedFacts
     )
 
 
+def name_destination(address: str, port: int) -> str:
+    return f"{address} {port}"
+
+
 def list_working(rows: NamespaceRows) -> set[tuple[str, int]]:
     """The addresses and ports that accepted a connection from this namespace while packets were watched."""
     return {(one.peer, one.port) for one in rows.heard if one.kind == "working"}

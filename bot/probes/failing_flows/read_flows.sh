@@ -1,19 +1,10 @@
 # Prints the failing connections of the selected namespaces, and the unreplied flows that the host forwards.
 # shellcheck disable=SC2046,SC2086 # split into words on purpose
+# shellcheck disable=SC2034,SC2154 # variables of watch.sh
 
-select_namespace() { enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=; }
-list_sockets() { # more options for ss
-  listed=$($enter ss -tanoie $1 $states) || return
-  read -r now _ </proc/uptime
-  echo "look $now"; printf '%s\n' "$listed" | awk -v count_held="$held" "$GROUP_SOCKETS"
-}
 list_queries() { # these variables make ss read /proc; otherwise it would load udp_diag
   PROC_NET_UDP=/proc/net/udp PROC_NET_UDP6=/proc/net/udp6 $enter ss -un 'dport = :53' |
     awk -v word="$1" '$NF ~ /:(53|domain)$/ && n++ < 100 { print word, $(NF - 1), $NF }'
-}
-print_processes() { # rows that end with a pid
-  files=$(printf '%s\n' "$1" | awk '/^(group|acceptor|transfer|held) / && $NF > 0 && !seen[$NF]++ { print "/proc/" $NF "/stat" }')
-  [ -z "$files" ] || grep -sH '' $files
 }
 check_replies() { # rows; prints what is wrong with the route back to each client with half-open connections
   printf '%s\n' "$1" | awk '$2 == "half-open" && n++ < 8 { print $4, $6 }' | while read -r peer own; do
@@ -76,24 +67,6 @@ explain_closing() { # namespace, port; names the server that closes its connecti
   select_namespace "$1" "$2"; echo "in $place"
   pid=$($enter ss -ltnpe "sport = :$port" | awk -v name_owners=1 "$GROUP_SOCKETS" | sed -n 's/^owner //p' | head -n 1)
   [ -z "$pid" ] || { echo "acceptor $port $pid"; print_processes "acceptor $pid"; read_own_log "$pid"; }
-}
-listen_for_errors() {
-  set -- $PLAN; started=0
-  while [ $# -ge 3 ]; do
-    case $3 in *errors* | *aborts* | *closed* | *early* | *swallowed* | *untracked*)
-      if ! command -v python3 >/dev/null; then
-        case $3 in *errors*) echo "skipped $1 python3" ;; *untracked*) echo "skipped $1 untracked" ;; esac
-      elif [ $started -ge "$MAX_LISTENING" ]; then echo "skipped $1 namespaces"
-      else
-        select_namespace "$1" "$2"; started=$(( started + 1 ))
-        # a namespace whose process has exited has no traffic left to check
-        { $enter python3 -I -S -c "$LISTEN_FOR_ERRORS" "$1" "$3" "$LISTENING_SECONDS" || [ ! -e "/proc/$2/net/dev" ] ||
-          echo "skipped $1 listener"; } &
-      fi ;;
-    esac
-    shift 3
-  done
-  wait
 }
 # the listeners' output waits in the pipe, so it cannot end up inside another line
 listen_for_errors | {

@@ -19,6 +19,8 @@ GATHER = Gather(
         FAILING_FLOWS_MAX_ENTERED=32,
         FAILING_FLOWS_MAX_ROUTINE=2_000,
         FAILING_FLOWS_MAX_OPEN=50_000,
+        FAILING_FLOWS_MAX_ROWS=1_000,
+        FAILING_FLOWS_MAX_USED=100,
     ),
 )
 
@@ -52,19 +54,23 @@ READ_LOGS = (
     )
     + read_script(__name__, "read_own_log.sh")
 )
+FLOW_FUNCTIONS = require_tools("ss", "awk", "ip") + read_script(
+    __name__,
+    "watch.sh",
+    MAX_LISTENING=8,
+    GROUP_SOCKETS=GROUP_SOCKETS,
+    LISTEN_FOR_ERRORS=read_script(__name__, "listen_for_errors.py.txt"),
+)
 SCRIPT = (
-    require_tools("ss", "awk", "ip")
+    FLOW_FUNCTIONS
     + BARRED
     + LIST_CONNTRACK
     + READ_LOGS
     + read_script(
         __name__,
         "read_flows.sh",
-        MAX_LISTENING=8,
         LISTENING_SECONDS=2,
-        GROUP_SOCKETS=GROUP_SOCKETS,
         GROUP_UNREPLIED=GROUP_UNREPLIED,
         FIND_LOCAL=HEX_ADDRESS + read_script(__name__, "find_local.awk"),
-        LISTEN_FOR_ERRORS=read_script(__name__, "listen_for_errors.py.txt"),
     )
 )

@@ -1,0 +1,195 @@
+"""Remembers what has worked on a host, so that its total failure is a warning however few clients there are.
+
+A client that seldom retries is rarely seen in a sample, but each failed attempt raises a counter. A rise above the
+usual rate therefore asks for a second, longer look.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+
+from pydantic import Field
+
+from bot.core.durations import DAY, MINUTE
+from bot.core.frozen_model import FrozenModel
+from bot.core.path.internal import is_internal
+from bot.probes.failing_flows import MAX_FLOWS, MIN_CONNECTIONS
+from bot.probes.failing_flows.facts import FailingFlow, FailingFlowsFacts
+from bot.probes.failing_flows.outages import name_destination
+from bot.probes.failing_flows.second_look import SECONDS, RareFailures
+
+MAX_REMEMBERED, MAX_OUTAGES = 200, 5
+KEPT_FOR = 7 * DAY
+OUTAGE_KEPT_FOR = 30 * MINUTE
+"""A client may retry less often than it is watched, so one look without an attempt does not end an outage."""
+SHORT_PERIOD = 2 * MINUTE
+MIN_FAILURES, SECONDS_PER_FAILURE = 3, 30
+"""It takes three more failures than usual to look again, or fewer if they came this close together."""
+ABOVE_USUAL = 1.5
+FAST_DECAY, SLOW_DECAY = 0.7, 0.98
+"""The usual rate follows a lower one within a few visits, and slowly sinks anyway, so that a miss is not final."""
+MIN_ARRIVALS = 10
+"""Fewer new connections may be netdiag's own logins."""
+FAILURE_COUNTERS = ("outbound", "refused", "dropped")
+
+
+class Outage(FrozenModel):
+    """A total failure that a sample alone does not show. `seen` is when an attempt was last seen to fail."""
+
+    flow: FailingFlow
+    seen: float
+
+
+class TrafficMemory(FrozenModel):
+    """What earlier visits saw in the host's own namespace. Times are Unix seconds by the bot's clock."""
+
+    working: Mapping[str, float] = Field(default_factory=dict)
+    """Destinations that have accepted a connection, and when they were last in use."""
+    listening: Mapping[str, float] = Field(default_factory=dict)
+    """The same for the host's listeners."""
+    outages: Sequence[Outage] = ()
+    totals: Mapping[str, int] = Field(default_factory=dict)
+    usual: Mapping[str, float] = Field(default_factory=dict)
+    """The rate of each failure counter at which a second look found nothing."""
+    was_failing: bool = False
+    """Whether the sample itself showed failing connections, which explains the next rise of the counters."""
+    was_calm: bool = False
+    """Whether outgoing connections had hardly been failing."""
+
+
+@dataclass(frozen=True, slots=True)
+class TrafficVisit:
+    """A visit, and what is remembered of earlier ones. `seconds` have passed since; None in the first of a boot.
+
+    `totals` has the failure counters that were read, and `accepted`, the connections that all namespaces accepted.
+    """
+
+    facts: FailingFlowsFacts
+    listening: Sequence[str]
+    totals: Mapping[str, int]
+    now: float
+    memory: TrafficMemory
+    seconds: float | None
+
+    def has_missed_logs(self) -> bool:
+        return self.facts.idle and self.seconds is not None and self._count("accepted") >= MIN_ARRIVALS
+
+    def needs_second_look(self) -> bool:
+        outages = [flow for flow in self._judge_sample() if flow.confirmed and not flow.pid]
+        if outages:  # a few failed attempts may be a restart
+            return all(flow.total and flow.connections < MIN_CONNECTIONS for flow in outages)
+        if self.memory.outages:
+            return True
+        if self.seconds is None:  # the totals may be months old, so refusals have to be most of what happened
+            return 0 < self._count("refused") >= self._count("accepted") - MIN_ARRIVALS / 2
+        least = min(MIN_FAILURES, self.seconds / SECONDS_PER_FAILURE)
+        expected = {name: ABOVE_USUAL * self.memory.usual.get(name, 0.0) * self.seconds for name in FAILURE_COUNTERS}
+        return not self.memory.was_failing and any(self._count(name) >= expected[name] + least for name in expected)
+
+    def conclude(self, second: RareFailures | None) -> tuple[FailingFlowsFacts, TrafficMemory]:
+        """The facts with every total failure confirmed, and the memory for the next visit."""
+        sampled = [flow for flow in self._judge_sample() if not (second and flow.total and _works(flow, second))]
+        clear = [flow for flow in sampled if flow.confirmed and not flow.pid]
+        watched = [flow for flow in second.flows if self._is_outage(flow, second)] if second else []
+        outages = self._list_outages([*watched, *(flow for flow in clear if _is_rare(flow))], second)
+        # An outage keeps the kind and process that it was first seen with, and so stays the same finding.
+        known = {_identify(outage.flow): outage.flow for outage in outages}
+        flows = [*known.values(), *(flow for flow in sampled if _identify(flow) not in known)]
+        failing = [flow for flow in flows if flow.confirmed and flow.total and not flow.pid]
+        in_use = [*self.facts.working, *(second.working if second else ())]
+        in_use += (_name(flow) for flow in failing if flow.direction == "outbound")
+        closed = [_name(flow) for flow in failing if flow.closed]
+        memory = TrafficMemory(
+            working=_refresh(self.memory.working, in_use, self.now),
+            listening=_refresh(self.memory.listening, [*self.listening, *closed], self.now),
+            outages=outages,
+            totals=self.totals,
+            usual=self._learn_rates(is_harmless=second is not None and not failing and not self.memory.outages),
+            was_failing=bool(clear),
+            was_calm=self._count("outbound") <= (self.seconds or 0) // MINUTE,
+        )
+        flows.sort(key=lambda flow: not flow.confirmed)
+        return self.facts.model_copy(update={"flows": flows[:MAX_FLOWS]}), memory
+
+    def _count(self, name: str) -> int:
+        """A counter's increase since the previous visit, or since boot."""
+        total = self.totals.get(name, 0)
+        return total if self.seconds is None else max(0, total - self.memory.totals.get(name, total))
+
+    def _judge_sample(self) -> list[FailingFlow]:
+        flows = [_confirm(flow) if self._has_worked(flow) else flow for flow in self.facts.flows]
+        return flows + [_confirm(flow) for flow in self.facts.closed_ports if self._has_worked(flow)]
+
+    def _has_worked(self, flow: FailingFlow) -> bool:
+        if flow.pid or not flow.total:
+            return False
+        if flow.direction == "inbound":
+            return _is_listening(flow, self.memory.listening)
+        return _name(flow) in self.memory.working
+
+    def _is_outage(self, flow: FailingFlow, second: RareFailures) -> bool:
+        if flow.confirmed or self._has_worked(flow):
+            return True
+        # Short connections leave no socket to remember, but the kernel knows when the last one with an address ended.
+        # It does not know the port, so this failure has to be new, and nothing else at the address may be working.
+        age = second.last_success.get(flow.to)
+        if flow.direction != "outbound" or age is None or self.seconds is None or not self.memory.was_calm:
+            return False
+        return SECONDS <= age <= self.seconds + SHORT_PERIOD
+
+    def _list_outages(self, failing: Sequence[FailingFlow], second: RareFailures | None) -> list[Outage]:
+        found = {_identify(flow): Outage(flow=_confirm(flow), seen=self.now) for flow in reversed(failing)}
+        may_continue = self.seconds is not None and (
+            self.seconds < SHORT_PERIOD or any(map(self._count, FAILURE_COUNTERS))
+        )
+        for outage in self.memory.outages:
+            flow, key = outage.flow, _identify(outage.flow)
+            if key in found:
+                same = flow.model_copy(update={"connections": found[key].flow.connections})
+                found[key] = Outage(flow=same, seen=self.now)
+            elif second and may_continue and self.now - outage.seen < OUTAGE_KEPT_FOR and not _works(flow, second):
+                found[key] = outage
+        return sorted(found.values(), key=lambda outage: _identify(outage.flow))[:MAX_OUTAGES]
+
+    def _learn_rates(self, *, is_harmless: bool) -> Mapping[str, float]:
+        if self.seconds is None:
+            return self.memory.usual
+        learned = {}
+        for name in FAILURE_COUNTERS:
+            rate, usual = self._count(name) / self.seconds, self.memory.usual.get(name, 0.0)
+            decayed = min(SLOW_DECAY * usual, max(rate, FAST_DECAY * usual))
+            learned[name] = max(rate, decayed) if is_harmless else decayed
+        return learned
+
+
+def _confirm(flow: FailingFlow) -> FailingFlow:
+    return flow.model_copy(update={"confirmed": True})
+
+
+def _is_rare(flow: FailingFlow) -> bool:
+    return flow.total and flow.connections < MIN_CONNECTIONS
+
+
+def _name(flow: FailingFlow) -> str:
+    return name_destination(flow.to, flow.port)
+
+
+def _identify(flow: FailingFlow) -> tuple[int, str, int]:
+    return flow.pid, flow.to, flow.port
+
+
+def _is_listening(flow: FailingFlow, listeners: Iterable[str]) -> bool:
+    wildcard = "::" if ":" in flow.to else "0.0.0.0"  # noqa: S104
+    return not {name_destination(address, flow.port) for address in (flow.to, "*", wildcard)}.isdisjoint(listeners)
+
+
+def _works(flow: FailingFlow, second: RareFailures) -> bool:
+    if flow.direction == "inbound" and not flow.closed:
+        return True  # its port was open all along, so only a new failed attempt is evidence
+    return _name(flow) in second.working or (flow.closed and _is_listening(flow, second.listening))
+
+
+def _refresh(known: Mapping[str, float], seen: Iterable[str], now: float) -> Mapping[str, float]:
+    """Keep the most recent entries. Public addresses come and go in large numbers, so they are dropped first."""
+    entries = {name: min(at, now) for name, at in known.items() if now - at < KEPT_FOR} | dict.fromkeys(seen, now)
+    ranked = sorted(entries, key=lambda name: (not is_internal(name.partition(" ")[0]), -entries[name], name))
+    return {name: float(round(entries[name])) for name in ranked[:MAX_REMEMBERED]}

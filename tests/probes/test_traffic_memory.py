@@ -1,0 +1,109 @@
+"""Earlier visits confirm a total failure, and only counters above their usual rate cost a second look."""
+
+from collections.abc import Sequence
+
+import pytest
+
+from bot.probes.failing_flows.facts import FailingFlow, FailingFlowsFacts
+from bot.probes.failing_flows.memory import KEPT_FOR, MAX_REMEMBERED, OUTAGE_KEPT_FOR, TrafficMemory, TrafficVisit
+from bot.probes.failing_flows.outages import mark_total_failure
+from bot.probes.failing_flows.place import Place
+from bot.probes.failing_flows.rows import parse_rows
+from bot.probes.failing_flows.second_look import RareFailures
+
+HOST = Place("1", "host", 0)
+DATABASE = HOST.flow("refused", "outbound", ("10.0.0.1", "10.0.0.9", 5432), 1, total=True)
+WEB = HOST.flow("refused", "inbound", ("203.0.113.7", "10.0.0.1", 80), 1, total=True, closed=True)
+INTERVAL = 900.0
+
+
+class Visits:
+    """Successive visits to one host."""
+
+    def __init__(self, working: Sequence[str] = (), listening: Sequence[str] = ()) -> None:
+        self.memory, self.now, self.failed, self.looks = TrafficMemory(), 0.0, 0, 0
+        facts = FailingFlowsFacts(flows=[], listeners=[], transfers=[], working=list(working))
+        self.memory = TrafficVisit(facts, listening, {"outbound": 0}, 0.0, self.memory, None).conclude(None)[1]
+
+    def visit(
+        self, failed: int, flows: Sequence[FailingFlow] = (), seconds: float = INTERVAL, **heard: object
+    ) -> list[str]:
+        """Return the destinations in a warning. `flows` and `heard` are what a second look would find."""
+        self.now, self.failed = self.now + seconds, self.failed + failed
+        facts = FailingFlowsFacts(flows=[], listeners=[], transfers=[])
+        visit = TrafficVisit(facts, (), {"outbound": self.failed}, self.now, self.memory, seconds)
+        empty = {"listeners": [], "transfers": [], "listening": [], "last_success": {}}
+        second = RareFailures.model_validate({"flows": flows, **empty, **heard}) if visit.needs_second_look() else None
+        self.looks += second is not None
+        facts, memory = visit.conclude(second)
+        self.memory = TrafficMemory.model_validate(memory.model_dump(mode="json"))
+        return [flow.to for flow in facts.flows if flow.confirmed]
+
+
+def test_one_failed_attempt_is_a_warning_only_at_a_destination_that_has_worked() -> None:
+    assert Visits(working=["10.0.0.9 5432"]).visit(90, [DATABASE]) == ["10.0.0.9"]
+    assert Visits(working=["10.0.0.9 9100"]).visit(90, [DATABASE]) == []
+
+
+def test_a_stranger_s_attempt_is_a_warning_only_at_a_port_that_was_listening() -> None:
+    assert Visits(listening=["0.0.0.0 80"]).visit(90, [WEB]) == ["10.0.0.1"]
+    assert Visits(listening=["127.0.0.1 80"]).visit(90, [WEB]) == []
+
+
+@pytest.mark.parametrize(("age", "expected"), [(300, ["10.0.0.9"]), (3, []), (90_000, [])])
+def test_the_kernel_s_last_success_counts_if_it_was_since_the_previous_visit(age: int, expected: list[str]) -> None:
+    assert Visits().visit(30, [DATABASE], last_success={"10.0.0.9": age}) == expected
+
+
+def test_the_kernel_s_last_success_does_not_count_if_attempts_were_failing_before() -> None:
+    host = Visits()
+    host.visit(60)
+    assert host.visit(200, [DATABASE], last_success={"10.0.0.9": 300}) == []
+
+
+def test_an_outage_lasts_until_the_destination_works_or_is_no_longer_tried() -> None:
+    for ending in ({"working": ["10.0.0.9 5432"]}, {"seconds": OUTAGE_KEPT_FOR}):
+        host = Visits(working=["10.0.0.9 5432"])
+        assert host.visit(30, [DATABASE]) == host.visit(30) == ["10.0.0.9"]
+        assert host.visit(30, **ending) == []
+
+
+def test_an_outage_is_not_forgotten_while_it_lasts() -> None:
+    host = Visits(working=["10.0.0.9 5432"])
+    assert [host.visit(9000, [DATABASE], seconds=KEPT_FOR / 2) for _ in range(4)] == [["10.0.0.9"]] * 4
+
+
+def test_a_steady_rate_of_failures_is_watched_once_and_a_higher_one_again() -> None:
+    host = Visits()
+    host.visit(0)
+    assert host.looks == 0
+    for _ in range(10):
+        host.visit(240)
+    assert host.looks == 1
+    host.visit(480)
+    assert host.looks == 2
+
+
+def test_the_memory_is_bounded_and_keeps_private_destinations() -> None:
+    crawled = [f"203.0.{number // 250}.{number % 250} 443" for number in range(1000)]
+    working = Visits(working=[*crawled, "10.0.0.9 5432"]).memory.working
+    assert len(working) == MAX_REMEMBERED
+    assert "10.0.0.9 5432" in working
+
+
+@pytest.mark.parametrize(
+    ("port", "lines", "is_total"),
+    [
+        (80, [], True),
+        (80, ["heard 1 working 6 10.0.0.9 80 10.0.0.1 - 1"], False),
+        (80, ["heard 1 working 6 10.0.0.8 80 10.0.0.1 - 1"], True),
+        (80, ["heard 1 working 6 10.0.0.8 80 10.0.0.1 - 1", "runs 1 haproxy"], False),
+        (80, ["runs 1 haproxy"], True),
+        (9100, ["runs 1 prometheus"], False),
+        (5432, ["runs 1 prometheus"], True),
+    ],
+    ids=["alone", "some succeed", "another server", "spare backend", "last backend", "target", "beside Prometheus"],
+)
+def test_a_health_check_of_a_spare_server_is_not_a_total_failure(port: int, lines: list[str], is_total: bool) -> None:
+    flow = HOST.flow("refused", "outbound", ("10.0.0.1", "10.0.0.9", port), 2)
+    assert mark_total_failure(flow, parse_rows(["in 1", *lines])[0]["1"], {}).total is is_total

@@ -1,0 +1,110 @@
+"""A client that tries once in ten seconds is enough to show an outage, on a real kernel and through the gate."""
+
+import os
+from dataclasses import dataclass, field
+
+import pytest
+
+from bot import actions, probes
+from bot.adapters.files.playbooks.load import load_playbooks
+from bot.core.playbook.playbook import list_visit_probes
+from bot.core.report.report import HostReport, Severity
+from bot.core.visit.snapshot import Snapshot
+from bot.core.visit.totals import Comparison, VisitTotals
+from bot.engine.diagnosis.observe import diagnose_host
+from bot.engine.diagnosis.recall_traffic import recall_traffic
+from bot.settings import CHECKED_OUT_PLAYBOOKS
+from tests.engine.path.network import Network, network
+from tests.engine.path.test_follow import PUBLIC, SERVE
+from tests.slow.test_failing_services import perform, prepare
+
+pytestmark = [pytest.mark.skipif(os.geteuid() != 0, reason="needs root for namespaces"), pytest.mark.timeout(400)]
+
+RARE = "client> get 10.66.3.2 80 0.1"
+
+
+@dataclass
+class Visitor:
+    net: Network
+    name: str
+    kept: list[VisitTotals] = field(default_factory=list)
+
+    async def diagnose(self) -> HostReport:
+        service, shipped = (
+            self.net.service(),
+            load_playbooks(CHECKED_OUT_PLAYBOOKS, probes.catalog(), actions.catalog()),
+        )
+        host, books = service.inventory.hosts[self.name], [shipped["traffic"], shipped["packet-filter"]]
+        seen = await service.observer.look(host, list_visit_probes(books))
+        assert isinstance(seen, Snapshot)
+        report = diagnose_host(
+            host, await recall_traffic(service.observer, host, seen, Comparison(self.kept)), books, {}
+        )
+        assert report.totals
+        self.kept = [report.totals.unpack()]
+        return report
+
+    async def list_outages(self) -> list[tuple[str, int]]:
+        findings = (await self.diagnose()).findings
+        failing = [one for one in findings if one.id == "connections-failing" and one.severity is not Severity.INFO]
+        return [(one.scope["to"], one.scope["port"]) for one in failing]
+
+
+@pytest.mark.parametrize(
+    "rule",
+    ["node: iptables-legacy -A FORWARD -j DROP",
+     "node: iptables-legacy -A FORWARD -p tcp -j REJECT --reject-with tcp-reset",
+     "client: iptables-legacy -A OUTPUT -j DROP"],
+    ids=["dropped", "refused", "blocked here"],
+)  # fmt: skip
+async def test_a_destination_that_stops_working_is_a_warning_until_it_works_again(rule: str) -> None:
+    async with network() as net:
+        await prepare(net, SERVE, RARE)
+        client = Visitor(net, "client")
+        assert await client.list_outages() == []
+        for step in (rule, "wait 12"):
+            await perform(net, step)
+        assert await client.list_outages() == [("10.66.3.2", 80)]
+        await perform(net, f"{rule.partition(' ')[0]} iptables-legacy -F")
+        assert await client.list_outages() == []
+
+
+async def test_a_destination_that_never_worked_is_no_warning() -> None:
+    async with network() as net:
+        await prepare(net, RARE)
+        client = Visitor(net, "client")
+        await client.diagnose()
+        await perform(net, "wait 10")
+        assert await client.list_outages() == []
+
+
+async def test_a_closed_port_is_a_warning_at_the_first_visit() -> None:
+    async with network() as net:
+        await prepare(net, RARE)
+        assert await Visitor(net, "server").list_outages() == [("10.66.3.2", 80)]
+
+
+async def test_a_port_that_stops_listening_is_a_warning_with_one_client_on_the_internet() -> None:
+    async with network() as net:
+        await net.serve(port=80)
+        await prepare(net, *PUBLIC, RARE)
+        server = Visitor(net, "server")
+        assert await server.list_outages() == []
+        net.stop()
+        await perform(net, "wait 10")
+        assert await server.list_outages() == [("10.66.3.2", 80)]
+
+
+async def test_an_idle_host_s_logs_are_searched_only_if_it_has_had_clients() -> None:
+    async with network() as net:
+        await prepare(net, SERVE)
+        server = Visitor(net, "server")
+        assert "limit-logged" in (await server.diagnose()).not_applicable
+        for step in (
+            "server! date '+%F %T too many connections' >/var/log/shop.log",
+            "client> pool 10.66.3.2 80 20 600",
+            "wait 7",
+        ):
+            await perform(net, step)
+        (found,) = (one for one in (await server.diagnose()).findings if one.id == "limit-logged")
+        assert (found.severity, found.period is not None) == (Severity.WARNING, True)
