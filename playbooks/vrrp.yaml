@@ -389,6 +389,7 @@ findings:
         running" : "a router was stopped or started"
     # Repeated failovers are reported as `vrrp-flapping`.
     when: r.moves > 0 && !(r.moves >= params.moves && r.flapping)
+    age: r.last_move
     severity: info
     scope:
       netns: r.netns
@@ -439,6 +440,30 @@ findings:
       - "A keepalived stall that is too short to cause a failover is not reported."
     sources:
       - keepalived.conf(5); linux Documentation/scheduler/sched-stats.rst (/proc/PID/schedstat)
+
+  - id: vrrp-moved-earlier
+    title: VRRP failover since the previous check
+    each: keepalived_log.routers
+    as: r
+    when: r.earlier_move != null && r.earlier_move < host.log_seconds
+    age: r.earlier_move
+    severity: info
+    scope: {netns: r.netns, instance: r.name, vrid: r.vrid}
+    evidence: {seconds_since_last: r.earlier_move, log: keepalived_log.source}
+    say: "{r.name} (VRRP {r.vrid}): {r.addresses} moved {int(r.earlier_move / 60.0)} minutes ago"
+    because: The addresses have stayed in place for ten minutes. keepalived's log on each router of the group has the cause.
+    harm: "{r.name} failed over"
+    relief: "{r.name} is stable"
+    short: The virtual IPs moved, and have been stable since.
+    units:
+      seconds_since_last: {label: Most recent, unit: seconds ago}
+      log: {label: Log}
+    by_hand:
+      - say: A single failover needs no action. Read keepalived's log for that time
+    looks_like:
+      - A failover in the last ten minutes is reported, with its cause, as `vrrp-moved`.
+    sources:
+      - keepalived.conf(5)
 
   - id: vrrp-adverts-late
     title: VRRP adverts are missing

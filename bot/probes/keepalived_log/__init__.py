@@ -2,9 +2,10 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from typing import Annotated
 
 from bot.core.text import sanitize_text
-from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading
+from bot.core.visit.probe import NONE, Cost, Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._logs import LOG_FUNCTIONS, LOG_VALUES, require_logs
@@ -61,6 +62,8 @@ class VrrpHistory(VrrpRouter):
     """Adverts that it rejected because password, interval, version or addresses differ."""
     rivals: list[str]
     """Addresses of other routers that sent adverts with a lower or higher priority."""
+    earlier_move: Seconds[Annotated[float | None, NONE]] = None
+    """Seconds since the last move of the past 30 minutes, if there was none in the last ten; otherwise null."""
 
 
 class KeepalivedLogFacts(Facts):
@@ -74,6 +77,7 @@ class KeepalivedLogFacts(Facts):
     """Virtual routers, in the same order as in `keepalived`."""
 
 
+LOOK_BACK = 1800.0
 _KEEP = (
     "Entering|Now in|timer expired|advert|VRRP_Script|[Qq]uorum|effective priority|Netlink reports|is reporting"
     "|Starting Keepalived|Starting VRRP|Startup complete|Transition to|new MASTER election|invalid|mismatch|Dropping"
@@ -173,6 +177,9 @@ def _summarize_router(
     instance: VrrpInstance, mine: Sequence[LogEvent], stalls: Sequence[tuple[float, str]], now: float
 ) -> VrrpHistory:
     found: RouterHistory = build_history(mine, now, interval=instance.advert_interval, master_down=instance.master_down)
+    longer = build_history(
+        mine, now, interval=instance.advert_interval, master_down=instance.master_down, horizon=LOOK_BACK
+    )
     noticed = (*found.stalls, *found.moves)
     near = [message for ago, message in stalls if any(abs(ago - other) <= SAME for other in noticed)]
     return VrrpHistory(
@@ -180,6 +187,7 @@ def _summarize_router(
         state=found.state,
         moves=len(found.moves),
         last_move=found.moves[-1] if found.moves else None,
+        earlier_move=longer.moves[-1] if longer.moves and not found.moves else None,
         flapping=is_ongoing(found.moves),
         cause=found.cause,
         late=len(found.late),

@@ -179,8 +179,10 @@ def is_ongoing(ages: Sequence[float]) -> bool:
     return ages[-1] <= max(QUIET, 1.5 * max(pauses, default=0.0))
 
 
-def build_history(found: Sequence[LogEvent], now: float, *, interval: float, master_down: float) -> RouterHistory:
-    recent = [event for event in found if now - HORIZON <= event.at <= now + _NEAR]
+def build_history(
+    found: Sequence[LogEvent], now: float, *, interval: float, master_down: float, horizon: float = HORIZON
+) -> RouterHistory:
+    recent = [event for event in found if now - horizon <= event.at <= now + _NEAR]
     # the first result of a check after a start is not a change
     mine = [e for e in recent if e.kind != "check" or not _has_event_near(e, recent, "start", 2 * _NEAR, 0)]
     state = next((e.detail for e in reversed(found) if e.kind == "enter"), "")

@@ -5,7 +5,7 @@ reduce() { # kind of log, maximum number of lines
   awk -v kind="$1" "$REDUCE" | tail -n "$2"
 }
 has_journal() { [ -d /run/systemd/journal ] && command -v journalctl >/dev/null; }
-read_journal() { journalctl -q --no-pager -o short-unix -n 4000 --since=-15min "$@"; }
+read_journal() { journalctl -q --no-pager -o short-unix -n 4000 --since=-35min "$@"; }
 print_log() { # the pid that it belongs to or 0, its name; prints $lines
   printf -- '-- %s ' "$1"; print_name "$2"
   printf '%s\n' "$lines"

@@ -5,4 +5,4 @@ facts:
 expect:
   status: unknown
   unknown: [keepalived_log]
-  undecided: [vrrp-split-brain, vrrp-starved, vrrp-flapping, vrrp-moved, vrrp-adverts-late]
+  undecided: [vrrp-split-brain, vrrp-starved, vrrp-flapping, vrrp-moved, vrrp-moved-earlier, vrrp-adverts-late]

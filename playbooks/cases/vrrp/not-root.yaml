@@ -7,4 +7,4 @@ facts:
 expect:
   status: unknown
   unknown: [keepalived, keepalived_log]
-  undecided: [vrrp-split-brain, vrrp-starved, vrrp-flapping, vrrp-moved, vrrp-adverts-late, vrrp-sender-silent, vrrp-no-master, vrrp-daemon-gone]
+  undecided: [vrrp-split-brain, vrrp-starved, vrrp-flapping, vrrp-moved, vrrp-moved-earlier, vrrp-adverts-late, vrrp-sender-silent, vrrp-no-master, vrrp-daemon-gone]
