@@ -275,7 +275,7 @@ findings:
         run: journalctl -n 50
     looks_like:
       - "Errors that clients cause, such as failed logins and missing files, are not reported. Neither are failed health checks."
-      - "An error is reported only if it was logged at least four times in six seconds, and again in the last two."
+      - "An error is reported only if it was logged at least four times in six seconds, and again in the last two. If it is a refused connection, it takes eleven, or 25 without a pause."
       - "Errors that have stopped are a warning only if at least 25 came in one burst since the previous visit. A restart causes fewer."
     sources: [journalctl(1)]
 

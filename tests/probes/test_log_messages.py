@@ -84,8 +84,8 @@ NOW = "03:00:10 1767322810"
 """2 January 2026, on a host whose local time is UTC."""
 
 
-def read_log(awk: str, message: str, seconds: range = range(6, 11), **variables: object) -> str:
-    lines = ["log /var/log/app.log", *(f"|2026/01/02 03:00:{at:02} {message}" for at in seconds)]
+def read_log(awk: str, message: str, seconds: range = range(6, 11), copies: int = 3, **variables: object) -> str:
+    lines = ["log /var/log/app.log", *(f"|2026/01/02 03:00:{at:02} {message}" for at in seconds for _ in range(copies))]
     return run_awk(awk, FIND_LIMITS, lines, now=NOW, **variables)
 
 
@@ -111,7 +111,7 @@ def list_leaks(output: str, secrets: Iterable[str]) -> list[str]:
 @pytest.mark.parametrize("message", ERRORS)
 def test_a_repeated_network_error_is_reported(awk: str, message: str) -> None:
     found = read_log(awk, message)
-    assert found.startswith("erring /var/log/app.log 5 ")
+    assert found.startswith("erring /var/log/app.log 15 ")
     assert "unrecognized message" not in found
 
 
@@ -121,7 +121,7 @@ def test_what_clients_and_health_checks_cause_is_not_reported(awk: str, message:
 
 
 def test_a_rare_error_is_not_reported(awk: str) -> None:
-    assert read_log(awk, ERRORS[0], range(8, 11)) == ""
+    assert read_log(awk, ERRORS[0], range(8, 11), copies=1) == ""
 
 
 @pytest.mark.parametrize(
@@ -144,6 +144,12 @@ def test_a_burst_that_is_over_has_the_age_of_its_last_line(
     lines = ["log app.log", *(f"|{minute}:{at:02} connect() failed: refused" for at in range(10)), f"|{last_line}"]
     expected = f"earlier {age} erring app.log 10 connect() failed: refused\n" if age else ""
     assert run_awk(awk, FIND_LIMITS, lines, now=now) == expected
+
+
+@pytest.mark.parametrize(("seconds", "row"), [(8, "earlier 0 erring app.log 8 "), (30, "erring app.log 7 ")])
+def test_a_slow_series_of_refusals_counts_once_it_outlasts_a_restart(awk: str, seconds: int, row: str) -> None:
+    lines = [f"|2026/01/02 03:00:{at:02} connect() failed: refused" for at in range(41 - seconds, 41)]
+    assert run_awk(awk, FIND_LIMITS, ["log app.log", *lines], now="03:00:40 1767322840").startswith(row)
 
 
 def test_a_line_from_half_an_hour_ago_is_not_taken_for_a_new_one(awk: str) -> None:

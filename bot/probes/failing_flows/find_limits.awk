@@ -84,6 +84,7 @@ function count_matches(   k, key, age, burst, latest) {
     if (key ~ /^gateway/) continue
     if (!(key in latest) || BURST_AGE[latest[key]] - age > 3) latest[key] = ++BURSTS
     burst = latest[key]; BURST_COUNT[burst]++; BURST_AGE[burst] = age; BURST_MATCH[burst] = k
+    burst_size[key] = BURST_COUNT[burst]
   }
 }
 function print_bursts(   burst, k, part, is_limit, told, total) { # the latest of each log, unless it is still reporting
@@ -109,6 +110,8 @@ END {
     split(key, part, SUBSEP); split(part[1], word, " ")
     # an error counts while it keeps coming, so that the end of a fault is not reported
     if (word[1] != "logged" && (count[key] < 4 || youngest[key] > 2)) continue
+    # A health check is refused while its backend restarts. Until that has gone on for longer, it is only a burst.
+    if (word[1] == "erring" && tolower(last[key]) ~ /refused/ && count[key] <= 10 && burst_size[key] < 25) continue
     if (word[1] == "gateway" && 10 * count[key] < requests[word[2]]) continue
     if (!(part[1] in best) || count[key] > count[best[part[1]]]) best[part[1]] = key
   }

@@ -27,6 +27,8 @@ MIN_FAILURES, SECONDS_PER_FAILURE = 3, 30
 ABOVE_USUAL = 1.5
 FAST_DECAY, SLOW_DECAY = 0.7, 0.98
 """The usual rate follows a lower one within a few visits, and slowly sinks anyway, so that a miss is not final."""
+MIN_LOCAL_ATTEMPTS = 6
+"""A proxy passes health checks on to a local backend while that restarts."""
 MIN_ARRIVALS = 10
 """Fewer new connections may be netdiag's own logins."""
 FAILURE_COUNTERS = ("outbound", "refused", "dropped")
@@ -76,7 +78,7 @@ class TrafficVisit:
     def needs_second_look(self) -> bool:
         outages = [flow for flow in self._judge_sample() if flow.confirmed and not flow.pid]
         if outages:  # a few failed attempts may be a restart
-            return all(flow.total and flow.connections < MIN_CONNECTIONS for flow in outages)
+            return all(map(_is_rare, outages))
         if self.memory.outages:
             return True
         if self.seconds is None:  # the totals may be months old, so refusals have to be most of what happened
@@ -166,7 +168,8 @@ def _confirm(flow: FailingFlow) -> FailingFlow:
 
 
 def _is_rare(flow: FailingFlow) -> bool:
-    return flow.total and flow.connections < MIN_CONNECTIONS
+    is_local = flow.closed and flow.direction == "outbound"
+    return flow.total and flow.connections < (MIN_LOCAL_ATTEMPTS if is_local else MIN_CONNECTIONS)
 
 
 def _name(flow: FailingFlow) -> str:
