@@ -127,16 +127,21 @@ class Verdict(FrozenModel):
         return (*(place for cause in self.causes for place in cause.places), *earlier)
 
 
-def build_verdict(report: Report) -> Verdict:
+def list_causes(hosts: Sequence[HostReport], *, watched: bool = False) -> tuple[VerdictCause, ...]:
+    """The causes on these hosts, worst first. `watched`: the reports merge the visits of a watch."""
     groups: dict[tuple[str, str], list[tuple[HostReport, Finding, Severity]]] = {}
-    for host in order.sort_worst_first(report.hosts):
+    for host in order.sort_worst_first(hosts):
         for finding in order.root_causes(host):
             worst = min((finding, *order.symptoms_of(host, finding)), key=lambda one: SEVERITY_RANK[one.severity])
             if worst.severity is not Severity.INFO:
                 # An info-level cause is presented through its worst symptom.
                 shown = worst if finding.severity is Severity.INFO else finding
                 groups.setdefault((finding.playbook, finding.id), []).append((host, shown, worst.severity))
-    causes = [_build_cause(found, watched=report.watch is not None) for found in groups.values()]
+    causes = [_build_cause(found, watched=watched) for found in groups.values()]
+    return tuple(sorted(causes, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts))))
+
+
+def build_verdict(report: Report) -> Verdict:
     unknown = _group_unknown(report.hosts)
     unsure = {name for part in unknown for name in part.hosts} | {one.host for one in report.still_open}
     checks = len({name for host in report.hosts for name in host.healthy})
@@ -153,7 +158,7 @@ def build_verdict(report: Report) -> Verdict:
             for host in report.hosts
             for one in order.root_causes(host)
         ),
-        causes=tuple(sorted(causes, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts)))),
+        causes=list_causes(report.hosts, watched=report.watch is not None),
         unknown=unknown,
         scope=report.playbooks if report.partial else (),
         still_open=report.still_open,

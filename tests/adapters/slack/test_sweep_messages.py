@@ -493,3 +493,8 @@ async def test_without_sweeps_orders_say_what_to_configure(bot: Bot) -> None:
         await bot.slack.command("alice", "#netops", f"/netdiag {typed}")
         await bot.slack.until(lambda number=number: len(bot.slack.ephemerals("alice")) == number)
         assert expected in said(bot.slack.ephemerals("alice")[-1])
+
+
+async def test_a_digest_is_posted_for_a_host_that_was_compared_with_an_earlier_visit(bot: Bot) -> None:
+    assert await told(bot, report=report(sick().model_copy(update={"covered_since": NINE})))
+    assert "nginx is dropping" in shown(bot)[0]

@@ -30,7 +30,7 @@ from bot.core.change.approval import ChangeRecord
 from bot.core.report.order import symptoms_of
 from bot.core.report.report import SEVERITY_RANK, HostReport, Report, Status
 from bot.core.report.request import RunProgress
-from bot.core.report.verdict import Unknown, Verdict, VerdictCause, build_verdict
+from bot.core.report.verdict import Unknown, Verdict, VerdictCause, list_causes
 from bot.core.sweep.digest import Digest, DigestItem, NewsKind, OpenCause, UnknownHosts
 from bot.core.sweep.digest_text import (
     ENDED_OR_BETTER,
@@ -271,7 +271,7 @@ def _add_remedies(cause: VerdictCause, hosts: Mapping[str, HostReport]) -> Verdi
         own = [finding for finding in host.findings if (host.host, finding.fingerprint) in places]
         symptoms = [symptom for finding in own for symptom in symptoms_of(host, finding)]
         reduced.append(host.model_copy(update={"findings": (*own, *symptoms)}))
-    found = build_verdict(Report(run="", started="", seconds=0, hosts=tuple(reduced))).causes
+    found = list_causes(reduced)
     if not found:
         return cause
     return cause.model_copy(update={"fixes": found[0].fixes, "refused": found[0].refused, "by_hand": found[0].by_hand})
