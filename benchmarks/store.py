@@ -51,7 +51,7 @@ def measure(effort: Effort, say: ProgressPrinter) -> Result:
 async def _simulate(state: Path, days: int, say: ProgressPrinter) -> int:
     """The growth of the database in bytes."""
     store = await Store.open(state, SystemClock())
-    empty, values = _read_size(state), random.Random(1)  # noqa: S311 - simulated values
+    empty, values = _read_size(state), random.Random(1)
     try:
         for day in range(days):
             first, count = day * SWEEPS_PER_DAY, SWEEPS_PER_DAY if day >= days - DETAILED_DAYS else 1

@@ -142,6 +142,10 @@ class Fault(BaseModel):
     """Whether it is open because its event keeps returning, and not because it is continuous."""
 
 
+def is_open_problem(fault: Fault) -> bool:
+    return fault.stage in (FaultStage.OPEN, FaultStage.GOING) and fault.severity is not Severity.INFO
+
+
 def fault_end(fault: Fault) -> datetime:
     end = fault.changes[-1] if fault.changes else fault.last
     return max(end, fault.event.occurrences[-1].end) if fault.event else end

@@ -8,7 +8,7 @@ from datetime import datetime
 
 from bot.core.durations import DAY, HOUR
 from bot.core.faults.fault import Fault, FaultStage
-from bot.core.report.report import Finding
+from bot.core.report.report import Finding, Severity
 
 SHORTEST_HOLD, LONGEST_HOLD = HOUR, DAY
 CLEAN_VISITS = 3
@@ -36,15 +36,18 @@ def is_faint(impact: float | None) -> bool:
     return impact is not None and impact <= FEW
 
 
-def hold_after_sighting(fault: Fault | None, impact: float | None, at: datetime) -> int:
+def hold_after_sighting(fault: Fault | None, severity: Severity, impact: float | None, at: datetime) -> int:
     """The hold in seconds after a fault was seen at its severity. `fault` is its state before that."""
+    if severity is Severity.INFO:
+        return 0
     least = SHORTEST_HOLD if is_faint(impact) else 0
-    if fault is None:
+    if fault is None or fault.severity is Severity.INFO:
         return least
     gap = (at - (fault.peak or fault.last)).total_seconds()
     if fault.stage is FaultStage.RESOLVED and gap > (LONGEST_HOLD if is_faint(impact) else SHORTEST_HOLD):
         return least  # a separate incident
-    missed = fault.stage in (FaultStage.GOING, FaultStage.RESOLVED) or (fault.hold and fault.shifting)
+    wavered = fault.hold and fault.shifting and severity is fault.severity
+    missed = fault.stage in (FaultStage.GOING, FaultStage.RESOLVED) or wavered
     if missed and impact is not None:
         return extend_hold(fault.hold, gap)
     return max(fault.hold, least)

@@ -32,8 +32,9 @@ from bot.core.faults.fault import (
     FaultEvent,
     FaultStage,
     Occurrence,
+    is_open_problem,
 )
-from bot.core.faults.sameness import list_names
+from bot.core.faults.revisions import next_revision, note_continuity, note_names
 from bot.core.lean_model import share_equal, share_nothing
 from bot.core.report.order import reasons_for_unknown, root_causes, symptoms_of
 from bot.core.report.report import SEVERITY_RANK, Finding, HostReport, Severity
@@ -62,10 +63,6 @@ class FaultTuning:
 MAX_CHANGES = 64
 UNKNOWN_AFTER = 2
 """Consecutive observations after which unknown checks become a fault. A busy host may occasionally skip a check."""
-CONTINUOUS_AFTER = 2
-"""Consecutive observations in progress after which a recurring event has become a continuous fault."""
-MAX_NAMES = 16
-"""A fault with more processes and destinations than this reports no further ones."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -265,10 +262,11 @@ def update_seen_fault(fault: Fault | None, host: str, sight: ObservedFault, at: 
         return _update_from_event(fault, host, sight, sight.occurrence, at, tuning)
     after = _update_from_state(fault, host, sight, at, tuning)
     if after.severity is sight.severity:
-        held = 0 if sight.severity is Severity.INFO else hold.hold_after_sighting(fault, sight.impact, at)
+        held = hold.hold_after_sighting(fault, sight.severity, sight.impact, at)
         after = after.model_copy(update={"hold": held, "peak": at})
-    if _is_open_problem(after) and sight.severity is not Severity.INFO:
-        after = _note_names(_note_continuity(fault, after, sight, at), at, tuning)
+    if is_open_problem(after) and sight.severity is not Severity.INFO:
+        after = note_continuity(fault, after, sight.impact, at)
+        after = note_names(after, at, tuning.open_after)
     return after
 
 
@@ -308,47 +306,6 @@ def _update_from_state(
     return _record_changes(fault, at, tuning, changed=opened, shifted=shifted)
 
 
-def _note_continuity(before: Fault | None, fault: Fault, sight: ObservedFault, at: datetime) -> Fault:
-    """Record that an open fault is in progress. That is an update if it was known only from its events."""
-    fault = fault.model_copy(update={"live": at})
-    if before is None or fault.event is None:
-        return fault
-    if before.recurring and before.stage in PRESENT_STAGES:
-        continuous = fault.streak >= CONTINUOUS_AFTER and not hold.is_faint(sight.impact)
-        return fault.model_copy(update={"recurring": False, "revised": _revise(fault, at)}) if continuous else fault
-    if _is_open_problem(before) and before.live is not None and before.live >= before.since:
-        return fault
-    if hold.is_faint(sight.impact) and events.continues_episode(before, Occurrence(start=at, end=at), sight.severity):
-        return fault.model_copy(update={"recurring": True})  # the same trickle, which this time fell within the sample
-    return fault.model_copy(update={"revised": _revise(fault, at)})
-
-
-def _note_names(fault: Fault, at: datetime, tuning: FaultTuning) -> Fault:
-    """Record a process or destination that an open fault did not have. It is confirmed like a new fault."""
-    for name in list_names(fault.subject):
-        if name in fault.names or len(fault.names) >= MAX_NAMES:
-            continue
-        kind = name.partition(" ")[0]
-        is_first = not any(known.startswith(f"{kind} ") for known in fault.names)
-        if is_first:
-            update: dict[str, object] = {"names": share_equal((*fault.names, name))}
-        elif fault.unconfirmed_names.count(name) + 1 >= tuning.open_after:
-            update = {"names": (*fault.names, name), "revised": _revise(fault, at)}
-        else:
-            update = {"unconfirmed_names": (*fault.unconfirmed_names, name)[-MAX_NAMES:]}
-        fault = fault.model_copy(update=update)
-    return fault
-
-
-def _revise(fault: Fault, at: datetime) -> datetime:
-    """A time later than the previous revision, even if the clock was set back in between."""
-    return max(at, fault.revised + timedelta(microseconds=1)) if fault.revised else at
-
-
-def _is_open_problem(fault: Fault) -> bool:
-    return fault.stage in PRESENT_STAGES and fault.severity is not Severity.INFO
-
-
 def _update_from_event(  # noqa: PLR0917
     fault: Fault | None, host: str, sight: ObservedFault, found: Occurrence, at: datetime, tuning: FaultTuning
 ) -> Fault:
@@ -360,9 +317,9 @@ def _update_from_event(  # noqa: PLR0917
         return fault if fault.recurring and fault.stage in PRESENT_STAGES else _clear_fault(fault, at, at, tuning)
     ends_outage = events.ends_outage(fault, found)
     # A fault with a hold stays open through its events. Any other outage is over once only its trace is left.
-    stays_open = _is_open_problem(fault) and (bool(fault.hold) or not ends_outage)
+    stays_open = is_open_problem(fault) and (bool(fault.hold) or not ends_outage)
     same_episode = not ends_outage and events.continues_episode(fault, occurrence, sight.severity)
-    revised = None if stays_open or same_episode else _revise(fault, at)
+    revised = None if stays_open or same_episode else next_revision(fault, at)
     event = FaultEvent(
         occurrences=(*known, occurrence)[-events.MAX_OCCURRENCES :],
         severity=sight.severity,
@@ -385,7 +342,7 @@ def _update_from_event(  # noqa: PLR0917
 
 def _keep_open_by_event(fault: Fault, host: str, sight: ObservedFault, at: datetime, tuning: FaultTuning) -> Fault:
     """Open a fault whose event keeps returning, or keep it open. Its newest event is already recorded."""
-    was_open = _is_open_problem(fault)
+    was_open = is_open_problem(fault)
     recent = events.list_occurrences(fault)[-events.RECURRING_AFTER :]
     gaps = [(later.start - earlier.end).total_seconds() for earlier, later in pairwise(recent)]
     longest_gap = max((gap for gap in gaps if gap <= hold.LONGEST_HOLD), default=0.0)

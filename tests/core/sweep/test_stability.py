@@ -108,3 +108,14 @@ def test_a_setting_that_returns_to_a_reported_value_is_reported_again() -> None:
     assert [news(fleet.sees(host_report("n1", change))) for change in (up, down, up)] == [
         [("new", "setting-changed", ("n1",))]
     ] * 3
+
+
+@pytest.mark.parametrize("seed", range(20))
+def test_a_trickle_that_is_sometimes_sampled_and_sometimes_only_counted_is_one_message(seed: int) -> None:
+    fleet = default_fleet()
+    fleet.every = timedelta(minutes=1)
+    (state,) = SAMPLES["w"]
+    for sample in random.Random(seed).choices("we-", k=60):
+        counted = state.model_copy(update={"period": fleet.since_last_sweep("n1").period})
+        fleet.sees(host_report("n1", *([counted] if sample == "e" else SAMPLES[sample])))
+    assert len(fleet.kinds()) == 1
