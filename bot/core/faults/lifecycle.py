@@ -36,6 +36,7 @@ from bot.core.faults.fault import (
 )
 from bot.core.faults.revisions import next_revision, note_continuity, note_names
 from bot.core.lean_model import share_equal, share_nothing
+from bot.core.report.events import COUNT_KEY, describe_event
 from bot.core.report.order import reasons_for_unknown, root_causes, symptoms_of
 from bot.core.report.report import SEVERITY_RANK, Finding, HostReport, Severity
 from bot.core.report.subject import describe_subject
@@ -152,7 +153,7 @@ def _observe_findings(report: HostReport, asked: CheckedScope) -> Iterable[Obser
             summary=finding.summary,
             harm=finding.harm,
             relief=finding.relief,
-            short=finding.short,
+            short=f"{describe_event(finding)}." if finding.period else finding.short,
             under="" if cause else finding.explained_by or "",
             params=asked.playbooks.get(finding.playbook) or asked.fleet.get(finding.playbook) or share_nothing(),
             through=finding.through,
@@ -165,7 +166,7 @@ def _observe_findings(report: HostReport, asked: CheckedScope) -> Iterable[Obser
 def _read_occurrence(finding: Finding) -> Occurrence | None:
     if finding.period is None:
         return None
-    count = finding.evidence.get("count")
+    count = finding.evidence.get(COUNT_KEY)
     return Occurrence(start=finding.period.start, end=finding.period.end, count=count if isinstance(count, int) else 1)
 
 

@@ -136,7 +136,7 @@ def test_the_worst_open_problem_leads_with_its_symptoms_and_the_notification_has
     (message,) = digest_messages(SWEEP, digest(items=(new,), open=(known,)), KEY)
     places = [said(message).index(part) for part in ("nginx is dropping", "clients are waiting", "DNS lookups")]
     assert places == sorted(places)
-    assert message.text.startswith("node-4: DNS lookups are slow. Still open: node-3: nginx is dropping")
+    assert message.text == "node-4: DNS lookups are slow. 1 other finding is still open."
 
 
 def test_an_unreadable_host_is_announced_although_a_known_problem_leads() -> None:

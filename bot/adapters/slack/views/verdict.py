@@ -104,8 +104,13 @@ def _open_blocks(
         blocks.append(_cause_list("Fixed", cured, verdict.hosts > 1))
     more = [f"{format_count(len(others), 'more finding')}."] if others else []
     if cause.known and (update := _name_first_update(others, cured) or verdict.heading):
-        return head, notification_text(f"{update}.", f"Still open: {head}."), blocks
+        known = sum(told[0].known for told in hurting) + verdict.open
+        return head, notification_text(f"{update}.", _count_still_open(known)), blocks
     return head, notification_text(f"{head}.", step.brief, *more), blocks
+
+
+def _count_still_open(count: int) -> str:
+    return f"{format_count(count, 'other finding')} {'is' if count == 1 else 'are'} still open."
 
 
 def _name_section(cause: VerdictCause) -> str:
@@ -155,7 +160,7 @@ def _cured_blocks(cured: Sequence[_Told], left: int) -> tuple[str, str, list[Blo
     blocks = [rich_text_block(*lines)]
     if others:
         blocks.append(_cause_list("Also resolved", others, several=True))
-    brief = f"{format_count(left, 'other finding')} {'is' if left == 1 else 'are'} still open." if left else step.brief
+    brief = _count_still_open(left) if left else step.brief
     return head, notification_text(f"{head}.", brief), blocks
 
 
