@@ -9,6 +9,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from bot.core.lean_model import SHARED, share_nothing
 from bot.core.report.report import Severity
+from bot.core.timestamps import EPOCH
 
 HOST_UNREAD = "host-unread"
 CHECKS_UNKNOWN = "checks-unknown"
@@ -75,6 +76,8 @@ class FaultEvent(BaseModel):
     """If the newest is only the trace of an outage that was seen in progress: when that outage was first seen."""
     revised: datetime | None = None
     """The fault's `revised` after the last event that was worth a message."""
+    found: datetime = EPOCH
+    """When a run found the newest one."""
 
 
 class Fault(BaseModel):

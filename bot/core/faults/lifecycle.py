@@ -327,6 +327,7 @@ def _update_from_event(  # noqa: PLR0917
         summary=sight.summary,
         harm=sight.harm,
         short=sight.short,
+        found=at,
         outage=fault.since if ends_outage else None,
         revised=revised or (fault.event.revised if fault.event else None),
     )

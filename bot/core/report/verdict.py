@@ -242,7 +242,8 @@ def _build_cause(found: Sequence[tuple[HostReport, Finding, Severity]], *, watch
     refused = "" if fixes else next((proposal.refused for proposal in proposals.values() if proposal.refused), "")
     places = tuple((at.host, finding.fingerprint) for at, finding, _ in found)
     several = len({name for name, _ in places}) > 1
-    stopped = watched and all(finding.period for _, finding, _ in found)
+    is_event = all(finding.period for _, finding, _ in found)
+    stopped = watched and is_event
     return VerdictCause(
         news="Not seen in the last visit" if stopped else "",
         id=first.id,
@@ -255,6 +256,8 @@ def _build_cause(found: Sequence[tuple[HostReport, Finding, Severity]], *, watch
         fixes=fixes,
         refused=refused,
         by_hand=name_hosts_of_steps(first.by_hand, host.host) if several else first.by_hand,
+        in_progress=watched or not is_event,  # a watch did see it in progress
+        is_event=is_event and not watched,
     )
 
 

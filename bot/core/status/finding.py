@@ -102,6 +102,10 @@ def host_status(visit: HostState, findings: Sequence[FindingStatus], *, complete
     present = [fault for fault, state in causes if state not in GONE and fault.stage in _FOUND_STAGES]
     if worst := min(present, key=lambda fault: SEVERITY_RANK[fault.severity], default=None):
         return HostState(Status(worst.severity), visit.at, worst.harm or worst.title)
+    # An event is resolved from the start, but the visit that found it did not call the host healthy.
+    for fault, state in causes:
+        if fault.event and state is FindingState.RESOLVED and fault.event.found >= visit.at:
+            return HostState(Status(fault.event.severity), visit.at, fault.event.summary)
     if any(state is FindingState.ROLLED_BACK for _, state in causes):
         return HostState(Status.UNKNOWN, visit.at, "not diagnosed since a fix was rolled back")
     if gap := next((one.fault for one in findings if one.fault and one.state in PRESENT and is_gap(one.fault)), None):

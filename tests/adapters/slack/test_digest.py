@@ -16,6 +16,7 @@ from bot.adapters.slack.views.verdict import verdict_message
 from bot.blockkit import find_violations
 from bot.core.faults.silence import Silence
 from bot.core.report.report import ManualStep, Severity, Status
+from bot.core.report.verdict import build_verdict
 from bot.core.sweep.digest import Digest, NewsKind, Suppressed, Symptom, UnknownHosts
 from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import Pause
@@ -166,6 +167,15 @@ def test_the_message_of_an_event_counts_the_later_ones_and_never_says_resolved()
     visit = digests[0].due - timedelta(seconds=6)
     text = said(verdict_message(verdict, (), Since(faults=faults, found={"n1": visit})))
     assert "Past event, warning. Dropped 600. It has happened 2 more times since." in text
+
+
+def test_a_diagnosis_that_found_an_event_is_not_edited_to_say_resolved() -> None:
+    fleet = default_fleet()
+    found = host_report("n1", fleet.since_last_sweep("n1", relief="no longer dropping"))
+    fleet.sees(found)
+    verdict = build_verdict(report(found))
+    since = Since(faults={(fault.host, fault.fingerprint): fault for fault in fleet.faults})
+    assert verdict_message(verdict, (), since) == verdict_message(verdict)
 
 
 QUIET = {

@@ -8,8 +8,8 @@ import pytest
 
 from bot.core.faults.fault import FaultStage
 from bot.core.faults.lifecycle import observe_faults, update_faults
-from bot.core.report.report import Finding, Severity
-from bot.core.status.finding import FindingState, finding_status
+from bot.core.report.report import Finding, Severity, Status
+from bot.core.status.finding import FindingState, HostState, finding_status, host_status
 from bot.core.sweep.channel_state import mark_answered
 from tests.core.sweep.channel import ASKED, HUSH, QUARTER, C, Fleet, default_fleet, event, finding, host_report, news
 
@@ -183,3 +183,13 @@ def test_the_symptoms_of_an_event_get_no_lines_of_their_own(scene: dict[str, Any
         fleet.sees(host_report("n1", cause, fleet.since_last_sweep("n1", explained_by=cause.fingerprint)), **scene)
     stays_calm(fleet, 12)
     assert [item.id for said in fleet.said for item in said.items] == ["backlog-capped"] * 2
+
+
+def test_a_host_is_listed_with_its_event_until_the_next_visit() -> None:
+    fleet = default_fleet()
+    strikes(fleet)
+    findings = [finding_status(fault, ()) for fault in fleet.faults]
+    assert host_status(HostState(Status.WARNING, fleet.now), findings) == HostState(
+        Status.WARNING, fleet.now, "dropped 600"
+    )
+    assert host_status(HostState(Status.OK, fleet.now + QUARTER), findings).status is Status.OK
