@@ -107,7 +107,7 @@ class Settings(BaseModel):
     """Days to keep resolved faults. One that returns within a month is reported as a recurrence."""
     retention_runs: int = Field(default=365, ge=MIN_FAULT_DAYS, le=MAX_DAYS)
     """Days to keep sweep runs, expired silences and the sysctls of hosts that are no longer checked."""
-    retention_removed: int = Field(default=2, ge=1, le=MAX_DAYS)
+    retention_removed: int = Field(default=1, ge=1, le=MAX_DAYS)
     """Days to keep the measurements of a pod or container that is gone."""
     log_format: Literal["console", "json"] = "console"
     """Log format: `console` for people, `json` for log collectors."""

@@ -50,7 +50,7 @@ class Retention:
     """Upper limit of `hourly` for them. Forecasts look back nine days."""
     workload_daily: int = 90 * DAY
     """Upper limit of `daily` for them."""
-    removed: int = 2 * DAY
+    removed: int = DAY
     """Measures of a container that is gone, counted from its last value to the host's last value."""
 
     def list_stages(self, *, workload: bool) -> Sequence[Stage]:
