@@ -8,7 +8,7 @@
 # shellcheck disable=SC2154 # set by other parts of the program: within
 run() { name_of=$1; shift; echo "tool $name_of"; $within "$@" || echo "failed $name_of"; }
 is_native() { # family, table
-  $within nft ${filter_only:+-t} --debug=netlink list table "$1" "$2" 2>/dev/null |
+  $within nft --debug=netlink list table "$1" "$2" 2>/dev/null |
     awk '/^ip6? / { n++ } /^  \[ counter / { n-- } /^  \[ lookup / { sets = 1 } END { exit !(sets || n > 0) }'
 }
 dump() {
@@ -23,14 +23,12 @@ dump() {
     plain='^table [a-z0-9]+ [A-Za-z0-9_.][A-Za-z0-9_./-]* [{]$'
     ! printf '%s\n' "$tables" | grep '^table ' | grep -qvE "$plain" || echo 'unread a table has an unusual name'
     tables=$(printf '%s\n' "$tables" | grep -E "$plain" | cut -d ' ' -f 1-3)
-    # kube-proxy's NAT rules and the addresses of a blocklist can take seconds to list.
-    [ -z "${filter_only-}" ] || tables=$(printf '%s\n' "$tables" | grep -vE '^table ip6? (nat|mangle|raw|kube-proxy)$')
   fi
   for family in ${families:-ip ip6}; do
     name=${family}tables saved= native=; find_savers "$family"
     case $kinds in *" $family "*) saved=$(run "$name-legacy" "${legacy:-false}" -c); printf '%s\n' "$saved" ;; esac
     case $saved in *--match-set*) ipsets=1 ;; esac
-    saved=; case $kinds in *' nft '*) [ -z "$modern" ] || saved=$(run "$name" "$modern" -c ${filter_only:+-t filter}) ;; esac
+    saved=; case $kinds in *' nft '*) [ -z "$modern" ] || saved=$(run "$name" "$modern" -c) ;; esac
     case $saved in *--match-set*) ipsets=1 ;; esac
     heads=$(printf '%s\n' "$saved" | grep -E '^(\*|# Table|failed )')
     for table in $(printf '%s\n' "$tables" | sed -n "s/^table $family //p"); do
@@ -38,7 +36,7 @@ dump() {
         *"\`$table'"* | *failed*) ;;
         *"*$table"*) [ ${#saved} -lt 200000 ] && is_native "$family" "$table" || continue ;;
       esac
-      native="$native $table "; run nft nft ${filter_only:+-t} list table "$family" "$table"
+      native="$native $table "; run nft nft list table "$family" "$table"
     done
     printf '%s\n' "$saved" | awk -v native="$native" '
       /^# Table .*incompatible/ && native == "" { print "unread nft is needed to read the table " $3 }
@@ -46,7 +44,7 @@ dump() {
       !skip && NF && !(native != "" && /^failed /)'
   done
   printf '%s\n' "$tables" | while read -r _ family table; do
-    case $family in inet | bridge | netdev) run nft nft ${filter_only:+-t} list table "$family" "$table" ;; esac
+    case $family in inet | bridge | netdev) run nft nft list table "$family" "$table" ;; esac
   done
-  [ -z "$ipsets" ] || [ -n "${filter_only-}" ] || { echo 'tool ipset'; $within ipset save; }
+  [ -z "$ipsets" ] || { echo 'tool ipset'; $within ipset save; }
 }

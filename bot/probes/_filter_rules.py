@@ -7,7 +7,6 @@ PRINT_RULES = FIND_RULE_SAVERS + read_script(__name__, "_filter_rules.print.sh")
 """Shell function `dump`, which prints all rules with their counters for the `$kinds` of tables (" ip ip6 nft ").
 
 `$within` is a command prefix, for example to enter a network namespace. `$families` can restrict it to ip or ip6.
-`$filter_only` leaves out NAT tables and the elements of sets.
 """
 
 READ_RULES = read_script(__name__, "_filter_rules.parse.awk")

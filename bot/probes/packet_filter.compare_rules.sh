@@ -5,11 +5,11 @@
 
 # shellcheck disable=SC2034 # read by other parts of the program: within, families
 # shellcheck disable=SC2086 # split into words on purpose
-kinds=' ' guests= within= families= losing= filter_only=; set -- $PLAN
+kinds=' ' guests= within= families= losing= totals_only=; set -- $PLAN
 [ "${1-}" != closed ] || { echo 'failed the packet filter'; exit 0; }
 while [ $# -gt 0 ]; do
   case $1 in
-    totals) filter_only=1; shift ;;
+    totals) totals_only=1; shift ;;
     guest) guests="$guests$2 $3 "; shift 3 ;;
     family) families="$families $2" losing="$losing $2"; shift 2 ;;
     also) families="$families $2"; shift 2 ;;
@@ -38,13 +38,28 @@ compare_rules() {
     print word "\t" count "\t" part[1] "\t" part[2] "\t" part[3] "\t" hooks(place, 0) "\t" text
   }
   END {
-    print "seconds " seconds; for (k in answers) print "answers\t" k
+    if (seconds != "") { print "seconds " seconds; for (k in answers) print "answers\t" k }
     for (k = 1; k <= n; k++) show("deny", found[k], at[k], rule[k])
     for (k = 1; k <= totals && k <= most; k++) show("total", total[k], total_at[k], total_rule[k])
   }'
 }
-if [ -n "$filter_only" ]; then
-  { echo again; dump; } 2>/dev/null | compare_rules | grep '^total'
+# Healthy hosts run this at every visit, so it lists only the usual filter tables, with as few processes as possible.
+dump_filter_tables() {
+  native=inet
+  # shellcheck disable=SC2154 # set by find_savers: legacy, modern
+  for family in $families; do
+    find_savers "$family"
+    case $kinds in *" $family "*) echo "tool ${family}tables-legacy"; "${legacy:-false}" -c ;; esac
+    case $kinds in *' nft '*) saved=$("${modern:-false}" -c -t filter) ;; *) continue ;; esac
+    case $saved in
+      '' | *'# Table '*incompatible*) native="$native $family" ;;
+      *) printf 'tool %stables\n%s\n' "$family" "$saved" ;;
+    esac
+  done
+  case $kinds in *' nft '*) echo 'tool nft'; for family in $native; do nft -t list ruleset "$family"; done ;; esac
+}
+if [ -n "$totals_only" ]; then
+  { echo again; dump_filter_tables; } 2>/dev/null | compare_rules
   exit 0
 fi
 list_recent() { cat /proc/net/xt_recent/* 2>/dev/null | head -n 1000; }
