@@ -218,6 +218,9 @@ findings:
     where: queues.size() > 0 && (params.port == null || q.port == params.port)
     when: a.throttled >= 2
     severity: warning
+    present_only: >-
+      A cgroup's counters are only read while its accept queue is nearly full. Past drops are reported as
+      `accept-queue-overflow`.
     scope:
       netns: q.netns
       process: q.process

@@ -142,6 +142,7 @@ findings:
       waited || (mine.exists(i, i.waited_since_start != null && i.slices_since_start != null) ? false
       : not_applicable("this kernel does not report how long a process waits for a CPU (no schedstat)"))
     severity: critical
+    present_only: Past stalls are found in keepalived's log, and reported as `vrrp-adverts-late` or `vrrp-moved`.
     scope:
       netns: r.netns
       instance: r.name
@@ -564,6 +565,8 @@ findings:
     when: asleep || mute
     whole: false
     severity: critical
+    present_only: >-
+      It tests that nothing was sent during the check. Past gaps are reported as `vrrp-adverts-late` or `vrrp-moved`.
     scope:
       netns: i.netns
       instance: i.name

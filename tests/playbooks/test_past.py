@@ -21,6 +21,7 @@ from tests.playbooks.shipped import PROBES, SPECS, load_shipped, read_cases
 COUNTER = re.compile(
     r"\b(delta|rate|counter)\(|\.(delta|rate)\b|\.(carrier_flaps|tx_timeouts_new|dropped_per_second|drops_now)\b"
     r"|kernel_tables\.cpus|packet_filter\.(denials|blocked)|\bq\.(drops|packets|overlimits)\b"
+    r"|\.(throttled|multicast_out|failed_now)\b"
 )
 """The ways to read a counter's increase. A new one has to be added here."""
 

@@ -27,8 +27,9 @@ from bot.core.errors import ConfigError, RequestError
 from bot.core.faults.fault import ENDED_STAGES, Fault, FaultStage
 from bot.core.hosts.selector import select_hosts
 from bot.core.numbers import format_number, format_rate
+from bot.core.report.events import describe_event
 from bot.core.report.measure import format_scope, split_measure_key
-from bot.core.report.report import SEVERITY_RANK
+from bot.core.report.report import SEVERITY_RANK, Finding, Period, Severity
 from bot.core.text import format_count, sanitize_text
 from bot.core.timestamps import format_utc
 from bot.core.trends.forecast import Confidence
@@ -111,11 +112,20 @@ def render_history(past: HostHistory, found: Sequence[MeasureHistory]) -> Iterat
     if len(found) > MAX_ROWS:
         more = format_count(len(found) - MAX_ROWS, "more measure")
         yield Text(f"  and {more}: --measure GLOB, or --format json", style="dim")
+    # A fault that never opened is only a record of its events, which are listed with their periods.
+    happened = {event.fingerprint for event in past.events}
+    faults = [fault for fault in past.faults if fault.changes or not happened & {fault.fingerprint, fault.under}]
     ordered = sorted(
-        past.faults, key=lambda fault: (fault.stage in ENDED_STAGES, SEVERITY_RANK[fault.severity], fault.since)
+        faults, key=lambda fault: (fault.stage in ENDED_STAGES, SEVERITY_RANK[fault.severity], fault.since)
     )
     yield from (indent_lines(_fault_line(fault)) for fault in ordered)
+    yield from (indent_lines(_event_line(event, event.period)) for event in past.events[-MAX_ROWS:] if event.period)
     yield Text("")
+
+
+def _event_line(event: Finding, period: Period) -> Text:
+    said = format_status(Severity.WARNING, sanitize_text(describe_event(event), 400))
+    return Text.assemble(said, (f"  {event.id}", "dim"), f"  {period.end:%Y-%m-%d}")
 
 
 def _fault_line(fault: Fault) -> Text:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from bot.core.faults.fault import Fault
+    from bot.core.report.report import Finding
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,10 +79,11 @@ class MeasureCurve:
 
 @dataclass(frozen=True, slots=True)
 class HostHistory:
-    """The history of one host in a time range: its measures and faults."""
+    """The history of one host in a time range: its measures, faults and events."""
 
     host: str
     since: datetime
     until: datetime
     curves: Sequence[MeasureCurve] = ()
     faults: Sequence["Fault"] = ()
+    events: Sequence["Finding"] = ()

@@ -15,6 +15,7 @@ from bot.core.trends.slope import Slope, fit_slope
 
 BARS = "▁▂▃▄▅▆▇█"
 GAP = " "
+_EVENT_FIELDS = {"id", "playbook", "fingerprint", "summary", "period"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,6 +95,7 @@ def host_document(past: HostHistory, found: Sequence[MeasureHistory]) -> Mapping
         "until": past.until.isoformat(timespec="seconds"),
         "measures": [_measure_document(series) for series in found],
         "faults": [_fault_document(fault) for fault in past.faults],
+        "events": [event.model_dump(mode="json", include=_EVENT_FIELDS) for event in past.events],
     }
 
 

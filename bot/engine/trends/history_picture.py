@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
+from bot.core.report.events import drop_repeats
 from bot.core.trends.history import HostHistory, MeasureCurve, format_key_scope
 from bot.engine.ports.chat import Painter, Picture
 from bot.engine.ports.clock import Clock
@@ -26,9 +27,10 @@ async def load_host_history(
         title, unit = names.get(ident, (ident, ""))
         curves.append(MeasureCurve(key, title or ident, unit, tuple(points), format_key_scope(key)))
     faults = tuple(await history.faults(hosts=[host], since=since))
+    events = drop_repeats((await history.events([host], since=since)).get(host, ()))
     known = [curve.points[0].at for curve in curves if curve.points] + [fault.first for fault in faults]
     first = min(known, default=since)
-    return HostHistory(host, max(since, min(first, until - MIN_PICTURE_PERIOD)), until, tuple(curves), faults)
+    return HostHistory(host, max(since, min(first, until - MIN_PICTURE_PERIOD)), until, tuple(curves), faults, events)
 
 
 @dataclass(frozen=True, slots=True)

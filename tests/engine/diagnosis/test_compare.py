@@ -1,5 +1,6 @@
 """Counters are compared between visits: by runs and by sweeps, across reboots, clock jumps and fixes."""
 
+import asyncio
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from pathlib import Path
@@ -9,15 +10,18 @@ import pytest
 
 from bot.adapters.files.playbooks.case_facts import build_outcome
 from bot.adapters.workers.answers import read_answer, write_answer
-from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.people import Actor
 from bot.core.report.report import Finding, HostReport, Period, Severity, Status
 from bot.core.report.request import RunRequest
 from bot.core.report.verdict import build_verdict
+from bot.core.report.watch import merge_visits
+from bot.core.trends.history import Point
+from bot.core.trends.host_history import draw_sparkline, host_document
 from bot.core.trends.retention import Retention
 from bot.core.visit.snapshot import Snapshot
-from bot.core.visit.totals import Comparison
+from bot.engine.diagnosis.batch import Batch, BatchReader, mark_hosts
 from bot.engine.timeline import TimelineReader
+from bot.engine.trends.history_picture import load_host_history
 from tests.fakes.clock import START
 from tests.fakes.fleet import SWEEP, Fleet
 from tests.fakes.history import MemoryHistory
@@ -292,6 +296,15 @@ async def test_the_history_has_the_drops_between_visits() -> None:
     await site.sweep()
     points = await site.fleet.history.series("node-1", 'listen-overflows {"namespace":"host"}', since=START)
     assert [point.mean for point in points] == [0, 1]
+    past = await load_host_history(site.fleet.history, "node-1", START, site.fleet.clock.now(), {})
+    (event,) = host_document(past, ())["events"]
+    assert event["period"] == {"start": "2030-05-13T09:00:00Z", "end": "2030-05-13T09:10:00Z"}
+
+
+def test_a_small_drop_rate_is_not_drawn_as_zero() -> None:
+    rates = (0, 0.1, 500)
+    points = [Point(START + timedelta(hours=hour), 0, 1, rate, rate, rate) for hour, rate in enumerate(rates)]
+    assert draw_sparkline(points, START, START + timedelta(hours=3), 3, from_zero=True) == "▁▂█"
 
 
 async def test_the_timeline_has_each_event_once_with_its_most_exact_period() -> None:
@@ -320,17 +333,42 @@ async def test_a_diagnosis_covers_only_its_sample_while_the_store_is_down() -> N
     assert (await site.ask()).status is Status.WARNING
 
 
-async def test_a_workers_answer_has_the_totals_and_the_events() -> None:
+async def test_a_worker_compares_with_the_previous_visit_of_the_sweep() -> None:
     site = Site()
+    fleet, answers = site.fleet, list[bytes]()
     await site.sweep()
     site.stall()
-    kept = [packed.unpack() for packed in await site.fleet.history.totals("node-1")]
-    seen = replace(site.read(), comparison=Comparison(kept, SWEEP.name))
-    report = diagnose_snapshot(site.fleet.playbooks.values(), seen, {})
-    inventory = site.fleet.inventory
-    _, received = read_answer(write_answer(seen, report), inventory.hosts["node-1"], inventory, PROBES)
+    await site.ask()
+    site.wait(MINUTES)
+
+    async def answer(_host: str, found: tuple[Snapshot, HostReport] | None) -> None:
+        assert found is not None
+        answers.append(write_answer(*found))
+
+    reader = BatchReader(fleet.inventory, fleet.playbooks, fleet.sweeper.observer, fleet.journal, fleet.history)
+    hosts = mark_hosts(fleet.inventory.hosts.values(), fleet.inventory)
+    async with asyncio.TaskGroup() as tasks:
+        await reader.begin(Batch("r1", hosts, reader.mark_playbooks(), {}, SWEEP.name), tasks, answer)
+    _, report = read_answer(answers[0], fleet.inventory.hosts["node-1"], fleet.inventory, PROBES)
     assert report.totals is not None
-    assert (received.totals, received.findings, received.covered_since) == (report.totals, report.findings, START)
+    assert (report.status, report.covered_since, report.totals.key) == (Status.WARNING, START, "sweep fleet")
+
+
+async def test_a_watch_tells_what_it_saw_from_what_came_before() -> None:
+    site = Site()
+    site.namespaces[POD] = Namespace("shop/a", 50.0)
+    await site.sweep()
+    site.stall(77, POD)
+    await site.sweep()
+    visits = []
+    for drops in (0, 623, 0):
+        site.stall(drops)
+        visits.append(await site.fleet.ask())
+    watch = merge_visits(visits)
+    verdict = build_verdict(watch)
+    assert watch.watch is not None
+    assert {sighting.visits for sighting in watch.watch.sightings} == {1}
+    assert (len(verdict.causes), ["77" in event.said for event in verdict.earlier]) == (1, [True])
 
 
 async def verify_fix(site: Site, folder: Path) -> None:

@@ -176,7 +176,13 @@ def history_message(
         for item in runs[:MAX_ROWS]
     ]
     changes = [_change_line(record, related or {}, now) for record in records[:MAX_ROWS]]
-    happened = [text_line(text_run(f"{describe_event(event)}.", most=400)) for event in reversed(events[-MAX_ROWS:])]
+    happened = [
+        text_line(
+            text_run(f"{event.period.end:%Y-%m-%d}: ", bold=True), text_run(f"{describe_event(event)}.", most=400)
+        )
+        for event in reversed(events[-MAX_ROWS:])
+        if event.period
+    ]
     blocks = [
         header_block(f"History of {target}"),
         *([rich_text_block(bold_line("Events"), bullet_list(happened))] if happened else []),
