@@ -150,9 +150,10 @@
   input: "a dev b used <N>/<N>/<N> FAILED\n\ndefault via a dev b metric <N>"
   output: "route a b default via a dev b metric <N>\nhop 4 a dev b used <N>/<N>/<N> FAILED"
 - {program: 'print "recent"', input: "again\nsrc=a ttl: 64 last_seen: <N> oldest_pkt: 2 <N>, <N>", output: recent a 2}
-- program: 'print "deny\t"'
+- program: 'show("deny"'
+  vars: {most: 9}
   input: "tool iptables\n*filter\n:INPUT DROP [<N>:1]\nagain\ntool iptables\n*filter\n:INPUT DROP [<N+5>:1]\nbetween 1 3"
-  output: "tool iptables\nseconds 2\ndeny 5 iptables filter INPUT input policy DROP"
+  output: "tool iptables\nseconds 2\ndeny 5 iptables filter INPUT input policy DROP\ntotal <N+5> iptables filter INPUT input policy DROP"
 - {program: 'printf "%s ", $4', input: "<N>: eth0 inet a/24", output: a}
 - {program: 'print "stopped "', vars: {guests: <N> 0, most: 0}, input: "", output: ""}
 - {program: 'print "serves"', vars: {guests: <N> 0}, input: "", output: ""}
