@@ -34,6 +34,8 @@ findings:
       least: 100
       share: 0.01
       when: percent > 5.0 * params.percent
+      # A bulk transfer that fills a shaped link retransmits several percent, without harming anyone.
+      warning: percent > 20.0 * params.percent
       say: '{count} of {sent} TCP segments were retransmitted{label == "host" ? "" : " in " + label}'
       harm: 'TCP lost packets{label == "host" ? "" : label.size() < 17 ? " in " + label : " in a container"}'
     scope:

@@ -194,9 +194,8 @@ findings:
       of: q.packets
       least: 50
       share: 0.005
-      warning: >-
-        share > 0.01 || !([q.kind] + q.ancestors).exists(kind, kind in ["tbf", "htb", "hfsc", "cbq", "cake",
-        "fq_codel"])
+      # These drop packets on purpose, to slow senders down.
+      warning: '!([q.kind] + q.ancestors).exists(kind, kind in ["tbf", "htb", "hfsc", "cbq", "cake", "fq_codel"])'
       say: >-
         the {q.kind} qdisc of {q.device} dropped {count} packets and sent {q.packets}{q.host ? "" : " in " +
         q.netns_label}

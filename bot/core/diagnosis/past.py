@@ -66,7 +66,7 @@ class HostPast:
                             yield _make_event(row, rule, past)
 
     def select_earlier_events(self, findings: Sequence[Finding]) -> tuple[str, ...]:
-        """The fingerprints of the events that are not news, with their symptoms."""
+        """The fingerprints of the events that are not new, with their symptoms."""
         events = [finding for finding in findings if is_counter_event(finding)]
         known = {event.fingerprint for event in events if self._is_old_news(event)}
         return tuple(

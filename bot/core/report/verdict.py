@@ -83,7 +83,7 @@ class Unknown(FrozenModel):
 
 
 class EarlierEvent(FrozenModel):
-    """Something that is over and is not news, shown beside the verdict. `said` includes its time."""
+    """Something that is over and is not new, shown beside the verdict. `said` includes its time."""
 
     host: str
     said: str
