@@ -16,6 +16,7 @@ from bot.core.sweep.run import ACTIVE_PHASES, RunPhase, SweepRun, resolve_claim
 from bot.core.sweep.sweep import Pause
 from bot.core.trends.config_changes import (
     KEPT_FOR,
+    STORING_TIME,
     ConfigChange,
     StoredSettings,
     find_reading_time,
@@ -154,7 +155,7 @@ class MemoryHistory:
             for period, event in list_events_to_keep(host):
                 self.happened[period.end, host.host, event.fingerprint] = event
                 _drop(self.happened, sorted(key for key in self.happened if key[1] == host.host)[:-MAX_EVENTS])
-        self._record(visited.hosts, at)
+        self._record(visited.hosts, at, STORING_TIME)
         self.known.update({(fault.host, fault.fingerprint): self._kept(fault, told=told) for fault in visited.faults})
 
     def _store_measures(self, visited: VisitResults) -> None:
@@ -163,10 +164,10 @@ class MemoryHistory:
             for key, point in visit_points(host, at).items():
                 self.points.setdefault((host.host, key), {})[0, at] = point
 
-    def _record(self, hosts: Sequence[HostReport], at: datetime) -> None:
+    def _record(self, hosts: Sequence[HostReport], at: datetime, delay: timedelta = timedelta()) -> None:
         for host in hosts:
             name, taken = host.host, find_reading_time(host, at)
-            if (host.settings or host.config) and not is_superseded(taken, self.seen.get(name, taken), at):
+            if (host.settings or host.config) and not is_superseded(taken, self.seen.get(name, taken), at + delay):
                 self.seen[name], reading = taken, {**host.config, **host.settings}
                 self.kernel[name], changes = merge_reading(
                     self.kernel.get(name, {}), reading, to_microseconds(at), taken

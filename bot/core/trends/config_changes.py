@@ -17,6 +17,8 @@ StoredSettings = dict[str, tuple[str, int, str | None]]
 """A host's settings and packed parts: key to (value, last change in microseconds, previous value of a sysctl)."""
 
 KEPT_FOR = timedelta(days=90)
+STORING_TIME = timedelta(minutes=5)
+"""The longest that a run takes from its end to being stored. Another process can store a later reading meanwhile."""
 MAX_KEPT, MAX_PER_PART = 400, 40
 DROPPED = "dropped"
 """The part of an entry that stands for changes which no longer fitted in the history. Its key is their kind."""

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Callable, Collection, Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from pydantic import TypeAdapter
@@ -20,6 +20,7 @@ from bot.core.sweep.channel_state import mark_notified, remaining_notifications,
 from bot.core.sweep.digest import FaultNotification
 from bot.core.trends.config_changes import (
     KEPT_FOR,
+    STORING_TIME,
     ConfigChange,
     find_reading_time,
     is_superseded,
@@ -50,7 +51,7 @@ async def store_visits(connection: AsyncConnection, visited: VisitResults, *, to
             for host in some
         ]
         await upsert_rows(connection, visits, seen)
-    await put_settings(connection, visited.hosts, visited.at)
+    await put_settings(connection, visited.hosts, visited.at, delay=STORING_TIME)
     await put_totals(connection, {host.host: host.totals for host in visited.hosts if host.totals}, visited.at)
     await put_events(connection, visited.hosts)
     await put_faults(connection, visited.faults, _merge_notifications if told else _keep_stored_notifications)
@@ -181,14 +182,16 @@ async def get_changes(
     return found
 
 
-async def put_settings(connection: AsyncConnection, hosts: Sequence[HostReport], at: datetime) -> None:
+async def put_settings(
+    connection: AsyncConnection, hosts: Sequence[HostReport], at: datetime, *, delay: timedelta = timedelta()
+) -> None:
     for some in split_items([host for host in hosts if host.settings or host.config]):
         wanted = select(settings).where(settings.c.host.in_([host.host for host in some]))
         stored = {row["host"]: row for row in await rows.fetch_all(connection, wanted)}
         changed, same = [], []
         for host in some:
             row, taken = stored.get(host.host), find_reading_time(host, at)
-            if row is not None and is_superseded(taken, row["seen"], at):
+            if row is not None and is_superseded(taken, row["seen"], at + delay):
                 continue
             held = json.loads(row["body"]) if row else {}
             merged, changes = merge_reading(held, {**host.config, **host.settings}, to_microseconds(at), taken)
