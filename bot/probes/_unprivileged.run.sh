@@ -102,6 +102,8 @@ run_as_owner() ( # absolute path, script, its further arguments
   [ "$user" != 0 ] || user=${of_entry%%:*}
   # Root reads only a regular file that nobody else can replace.
   case "$user $of_directory $of_entry" in '0 0:d'????-??-?' 0:-'*) ;; '0 '*) user=$NOBODY ;; esac
+  # Without the sticky bit, anybody could replace the entry after its owner was read.
+  case $of_directory in *w[x-]) user=$NOBODY ;; esac
   # A symlink in the path would let its author choose the user.
   [ "$(readlink -n /proc/self/cwd; echo .)" = "$directory." ] || user=$NOBODY
   # The file's group would be a privilege that its owner may not have.

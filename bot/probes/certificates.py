@@ -108,7 +108,7 @@ def read_certificate(text: str, now: float) -> Mapping[str, object]:
         if not names:
             more = found.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
             names = [str(name) for name in more.get_values_for_type(x509.DNSName)]
-    except (ValueError, TypeError, x509.ExtensionNotFound, x509.DuplicateExtension) as error:
+    except Exception as error:
         return {"state": "unasked", "unread": f"its certificate cannot be read: {sanitize_text(str(error), 80)}"}
     left = (ends - datetime.fromtimestamp(now, UTC)).total_seconds() / _DAY
     return {

@@ -136,6 +136,7 @@ def test_only_regular_files_that_the_user_may_read_are_opened(run: Run, start, p
         ((0, 0o775), 0, NOBODY),
         ((0, 0o1777), 0, NOBODY),
         ((0, 0o1775), USER, USER),
+        ((0, 0o777), USER, NOBODY),
     ],
 )
 def test_a_listed_file_is_read_as_whoever_controls_it(run: Run, public_path: Path, directory, file_owner, reader):

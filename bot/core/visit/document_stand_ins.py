@@ -60,7 +60,7 @@ def _replace_certificate(text: str, rename: Callable[[str], str]) -> str:
         dates = old.not_valid_before_utc, old.not_valid_after_utc
         other: Any = [] if titles else old.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
         hosts = [x509.DNSName(rename(str(one.value))) for one in other if isinstance(one, x509.DNSName)]
-    except (ValueError, TypeError, x509.ExtensionNotFound, x509.DuplicateExtension):
+    except Exception:
         return text[:4]  # it cannot be read
     key = Ed25519PrivateKey.from_private_bytes(bytes(32))
     made = x509.CertificateBuilder(issuer, subject, key.public_key(), 1, *dates)

@@ -205,6 +205,8 @@ def _parse_readings(probe: Probe[Any], readings: Sequence[Reading], seen: Joined
         first = error.errors()[0]
         field = ".".join(map(str, (error.title, *first["loc"])))
         return Unknown(sanitize_text(f"cannot parse: {field}: {first['msg']}"))
+    except Exception as error:
+        return Unknown(sanitize_text(f"cannot parse, because of a bug in the probe: {error!r}"))
 
 
 def _explain_failure(probe: Probe[Any], reading: Reading) -> str:

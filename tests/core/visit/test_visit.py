@@ -47,6 +47,8 @@ def said(readings: Sequence[Reading], seen: JoinedFacts) -> Said:
     last = readings[-1]
     if "nonsense" in last.text:
         raise ParseError("that is nonsense")
+    if "surprise" in last.text:
+        raise KeyError(7)
     if "partly" in last.text:
         raise NoEvidence("only a part was told")
     return Said(text=last.text, stderr=last.stderr, uptimes=tuple(r.uptime for r in readings), seen=tuple(sorted(seen)))
@@ -98,6 +100,7 @@ TROUBLE = {
     "flood": ("yes", "truncated at 4096 bytes"),
     "flood without lines": ("yes | tr -d '\\n'", "truncated at 4096 bytes"),
     "garbage": ("echo nonsense", "cannot parse: that is nonsense"),
+    "a bug in the parser": ("echo surprise", "cannot parse, because of a bug in the probe: KeyError(7)"),
     "half an answer": ("echo partly", "only a part was told"),
     "a shell that kills itself": ("kill -9 $$", "killed by signal 9"),
 }

@@ -1,0 +1,21 @@
+"""A certificate that a local user serves cannot stop the diagnosis."""
+
+from base64 import b64encode
+from datetime import UTC, datetime
+
+from cryptography import x509
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.serialization import Encoding
+
+from bot.probes.certificates import read_certificate
+
+VERSION_3, NO_SUCH_VERSION = bytes.fromhex("a003020102"), bytes.fromhex("a003020103")
+
+
+def test_a_certificate_of_an_unknown_version_is_reported_as_unreadable() -> None:
+    key, name = Ed25519PrivateKey.generate(), x509.Name.from_rfc4514_string("CN=shop")
+    dates = datetime(2030, 1, 1, tzinfo=UTC), datetime(2031, 1, 1, tzinfo=UTC)
+    valid = x509.CertificateBuilder(name, name, key.public_key(), 1, *dates).sign(key, None).public_bytes(Encoding.DER)
+    assert read_certificate(b64encode(valid).decode(), 0)["name"] == "shop"
+    found = read_certificate(b64encode(valid.replace(VERSION_3, NO_SUCH_VERSION)).decode(), 0)
+    assert "cannot be read" in found["unread"]
