@@ -22,7 +22,7 @@ def list_names(subject: Subject) -> tuple[str, ...]:
 
 
 def is_same_problem(one: Fault, other: Fault) -> bool:
-    """Whether two faults of a host differ only in what changes by itself, such as a namespace's inode or a port."""
+    """Whether two faults of a host differ only in volatile details, such as a namespace's inode or a port."""
     if one.id != other.id and not {one.id, other.id} <= FAILING_DESTINATION:
         return False
     # Earlier releases stored no subject, and that of a changed setting lacks the values.
