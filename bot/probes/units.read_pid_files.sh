@@ -29,8 +29,8 @@ read_pid() { # pid file; sets $pid
   pid=${pid%%[!0-9]*}
   [ "$file_owner" != 0 ] || return 0
   [ ! -k /run ] && [ -n "$pid" ] || return
-  # Another user's file can only name a process of that user. The file of a stopped service names none.
-  ! read_process_ids "$pid" || [ "$process_uid" = "$file_owner" ] || pid=0
+  # Another user's file can only name a process of that user. /proc has no entry for a pid with a leading zero.
+  read_process_ids "$pid" && [ "$process_uid" = "$file_owner" ] || pid=0
 }
 
 list_pid_files() {

@@ -29,6 +29,7 @@ write() { echo "$3" >"$1"; chown "$2" "$1"; }
         ("write php/php8.2-fpm.pid 0 $of_root", {"php8.2-fpm": True}),
         ("write redis/redis-server.pid 4242 999999", {"redis-server": False}),
         ("write redis/redis-server.pid 4242 $of_root", {"redis-server": False}),
+        ("write redis/redis-server.pid 4242 0$of_root", {"redis-server": False}),
         ("write lock/database.pid 4242 $of_user", {}),
         ("write redis/database.pid 4242 $of_user", {}),
         ("write private 0 $of_root; chmod 600 private; ln -s ../private redis/redis-server.pid", {}),
