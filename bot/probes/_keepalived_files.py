@@ -11,6 +11,8 @@ from bot.core.visit.scripts import read_script
 DEFAULT_PATH = "/etc/keepalived/keepalived.conf"
 MAX_DEPTH = 12
 MAX_LINES = 50_000
+_LINE_LENGTH = 100
+"""A longer line counts as several, because a file with one huge line can be included many times."""
 MAX_FILES = 1_000
 """Maximum number of files, and of lines that include files. Each such line is compared with every file name."""
 _VARIABLE = re.compile(r"\$\{?([A-Za-z_][A-Za-z0-9_]{0,63})\}?")
@@ -62,7 +64,7 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str) -
     while stack:
         path, lines = stack[-1]
         number, line = next(lines, (0, None))
-        left -= 1
+        left -= 1 + len(line or "") // _LINE_LENGTH
         if line is None or left < 0:
             stack.pop()
             continue

@@ -122,3 +122,8 @@ def test_an_ipv6_range_in_a_group_is_hexadecimal(tmp_path: Path, span: str, plac
     facts = parse([first, Reading(text=table, uptime=2.0)], {})
     assert facts.real_servers[0].configured_at == place
     assert all(one.keepalived_config_complete for one in facts.tables.values())
+
+
+def test_a_reversed_range_ends_the_parsing_of_its_service(tmp_path: Path) -> None:
+    main = "virtual_server_group web {\n10.9.0.9-1 80\n}\n" + service(head="group web")
+    assert not read(tmp_path, main).tables["4026531840"].keepalived_config_complete

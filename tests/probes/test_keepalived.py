@@ -1,5 +1,6 @@
 """Changes one thing at a time in a minimal reading of keepalived, and checks the facts that depend on it."""
 
+from collections import Counter
 from typing import Any
 
 import pytest
@@ -119,3 +120,20 @@ def test_settings_and_their_defaults(before: str, body: str, expected: dict[str,
 def test_scheduling_is_read_from_fields_40_and_41(tail: str, priority: int, policy: str) -> None:
     fields = ["0"] * 37 + tail.split()
     assert (parse_realtime_priority(fields), parse_scheduling_policy(fields)) == (priority, policy)
+
+
+def test_imitations_with_many_instances_are_cut_and_do_not_displace_roots_daemon() -> None:
+    imitations = (11, 12, 13)
+    processes = "".join(f"{stat(pid, 'keepalived', 1)}/proc/{pid}/status:Uid: 1000\n" for pid in imitations)
+    links = "".join(f"{pid} 4026531840\n" for pid in imitations)
+    files = "".join(f"-- file {pid} /tmp/k.conf\n" + "vrrp_instance a {}\n" * 600 for pid in imitations)
+    text = reading(1).replace("-- net", f"{processes}-- net").replace("-- addresses", f"{links}-- addresses")
+    text = text.replace("-- file", f"{files}-- file")
+    facts = parse([Reading(text=text, uptime=10.0), Reading(text=text, uptime=11.0)], {})
+    assert Counter(instance.pid for instance in facts.instances) == {11: 255, 12: 255, 13: 1, 20: 1}
+    assert facts.unseen[-1] == "only 1 of the 600 VRRP instances of keepalived[13] were read"
+
+
+def test_a_huge_line_uses_up_the_line_limit_when_it_is_included_repeatedly() -> None:
+    files = {"/main": "include /huge\n" * 900, "/huge": "vrrp_instance a {}\n" + "x" * 100_000}
+    assert len(parse_routers(files, "/main")) <= 50

@@ -107,13 +107,13 @@ def _list_servers(block: _Block, groups: Mapping[str, _Block]) -> Iterator[tuple
     """Return service, address and entry for each server of a `virtual_server`. Raises KeyError or ValueError."""
     protocol = next((line.argument(1).lower() for line in block.find("protocol")), "udp")
     grouped = block.argument(1) == "group"
-    members = [one.head.words for one in groups[block.argument(2)].body] if grouped else [block.head.words[1:]]
+    members = groups[block.argument(2)].body if grouped else [_Block(block.head._replace(words=block.head.words[1:]))]
     inherited = _inhibits(block, default=False)
     for server in block.find("real_server", "sorry_server"):
         address = str(ipaddress.ip_address(server.argument(1)))
         check = next((one.place for one in server.body if _CHECKER.fullmatch(one.head.words[0])), "")
         inhibits = _inhibits(server, default=inherited)
-        for service, port in (one for words in members for one in _list_services(words, protocol)):
+        for service, port in (one for member in members for one in _list_services(member.head.words, protocol)):
             entry = ConfiguredServer(int(server.argument(2) or 0) or port, server.place, check, inhibits)
             yield service, address, entry
 
@@ -126,6 +126,8 @@ def _list_services(words: Sequence[str], protocol: str) -> Iterator[tuple[str, i
         return
     span = _IPV4_RANGE.fullmatch(target) or _IPV6_RANGE.fullmatch(target)
     first, last = map(ipaddress.ip_address, (span[1] + span[2], span[1] + span[3]) if span else (target, target))
+    if int(last) < int(first):  # it has no entries, so _MAX_ENTRIES would not limit the work
+        raise ValueError(f"the range {target} is reversed")
     for offset in range(int(last) - int(first) + 1):
         yield f"{SocketAddress(str(first + offset), int(number))}/{protocol}", int(number)
 

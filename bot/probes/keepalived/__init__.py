@@ -37,6 +37,9 @@ from bot.probes.netns import label_namespaces
 
 K = TypeVar("K", int, str)
 NO_ADDRESSES = NamespaceAddresses()
+MAX_DAEMON_INSTANCES = 255
+MAX_INSTANCES = 512
+"""Any user can name a process keepalived, and the log is searched once for each instance in its configuration."""
 
 
 class VrrpRouter(InNamespace):
@@ -149,8 +152,9 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedFacts:
     daemons = [pid for pid in daemons if pid not in unread]
     if unread and not daemons:
         raise NoEvidence(next(iter(unread.values())))
-    found: list[VrrpInstance] = []
-    for pid in sorted(daemons) or [0]:
+    instances: dict[int, list[VrrpInstance]] = {}
+    left = MAX_INSTANCES
+    for pid in _sort_by_trust(daemons, first) or [0]:
         router_pid = _find_vrrp_process(pid, first, parents) if pid else 0
         try:
             written = parse_routers(first.files.get(pid, {}), first.main.get(pid, ""))
@@ -159,16 +163,26 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedFacts:
                 raise
             unread[pid] = f"the configuration of keepalived[{pid}] cannot be parsed: {error}"
             continue
-        found += [_build_instance(router, router_pid, first, last, seen) for router in written]
+        kept = written[: min(left, MAX_DAEMON_INSTANCES)]
+        left -= len(kept)
+        if len(kept) < len(written):
+            unread[pid] = f"only {len(kept)} of the {len(written)} VRRP instances of keepalived[{pid}] were read"
+        instances[pid] = [_build_instance(router, router_pid, first, last, seen) for router in kept]
     return KeepalivedFacts(
         running=bool(first.stats),
         seconds=round(seconds, 2),
         steal=_compute_steal(first.cpu, last.cpu),
         stolen_since_boot=last.cpu[_STEAL] / _TICKS if len(last.cpu) > _STEAL else 0.0,
         cpu_pressure=round(min(1.0, max(0, last.pressure - first.pressure) / 1e6 / seconds), 3),
-        instances=found,
+        instances=[instance for pid in sorted(instances) for instance in instances[pid]],
         unseen=list(unread.values()),
     )
+
+
+def _sort_by_trust(daemons: Sequence[int], look: KeepalivedReading) -> list[int]:
+    """Put root's daemons first. Otherwise keep the script's order, which begins with those that manage the host."""
+    position = {pid: number for number, pid in enumerate(look.files)}
+    return sorted(daemons, key=lambda pid: (look.uids.get(pid, 0) != 0, position[pid]))
 
 
 def _explain_unread(daemon: int, look: KeepalivedReading) -> str:

@@ -5,11 +5,13 @@ check or a planned handover.
 """
 
 import re
-from collections import Counter
+from bisect import bisect_left, bisect_right
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta, timezone
 from itertools import pairwise
+from operator import attrgetter
 
 HORIZON = 600.0
 """How far back events count, in seconds."""
@@ -20,6 +22,7 @@ _LATEST = 4
 _NEAR = 2.5
 """Maximum seconds between related log lines. Most timestamps are whole seconds."""
 _TOGETHER = 3.5
+_TIME = attrgetter("at")
 
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 _PROGRAM = r"(?P<program>[^\s\[\]:]{1,64})(?:\[(?P<pid>\d{1,10})\])?: (?P<said>.{0,400})"
@@ -179,20 +182,45 @@ def is_ongoing(ages: Sequence[float]) -> bool:
     return ages[-1] <= max(QUIET, 1.5 * max(pauses, default=0.0))
 
 
+class _Timeline:
+    """Events indexed by kind and time. A user can write a log, so no lookup may scan all of it."""
+
+    def __init__(self, events: Iterable[LogEvent]) -> None:
+        self._events: defaultdict[str, list[LogEvent]] = defaultdict(list)
+        for event in sorted(events, key=_TIME):
+            self._events[event.kind].append(event)
+            if event.kind == "enter" and event.detail == "FAULT":
+                self._events["fault"].append(event)
+
+    def has_near(self, event: LogEvent, kind: str, before: float, after: float) -> bool:
+        events = self._events[kind]
+        first = bisect_left(events, event.at - before, key=_TIME)
+        return first < len(events) and events[first].at <= event.at + after
+
+    def repeats_state(self, event: LogEvent) -> bool:
+        entered = self._events["enter"]
+        end = bisect_right(entered, event.at, key=_TIME)
+        before = [other for other in entered[max(0, end - 2) : end] if other is not event]
+        return bool(before) and before[-1].detail == event.detail
+
+
 def build_history(
     found: Sequence[LogEvent], now: float, *, interval: float, master_down: float, horizon: float = HORIZON
 ) -> RouterHistory:
     recent = [event for event in found if now - horizon <= event.at <= now + _NEAR]
     # the first result of a check after a start is not a change
-    mine = [e for e in recent if e.kind != "check" or not _has_event_near(e, recent, "start", 2 * _NEAR, 0)]
+    starts = _Timeline(e for e in recent if e.kind == "start")
+    mine = [e for e in recent if e.kind != "check" or not starts.has_near(e, "start", 2 * _NEAR, 0)]
+    timeline = _Timeline(mine)
     state = next((e.detail for e in reversed(found) if e.kind == "enter"), "")
-    late = [e for e in mine if e.kind == "timeout" and not _has_local_reason(e, mine, master_down)]
+    late = [e for e in mine if e.kind == "timeout" and not _has_local_reason(e, timeline, master_down)]
+    timeouts = _Timeline(late)
     moves: list[tuple[float, str]] = []
     elections = _merge_close_times([e.at for e in mine if e.kind == "election"], max(_TOGETHER, 2 * interval))
     for event in sorted([*(e for e in mine if e.kind == "enter"), *elections], key=lambda e: e.at):
-        if _has_event_near(event, mine, "init", 1.0, 1.0) or (event.kind == "enter" and _repeats_state(event, mine)):
+        if timeline.has_near(event, "init", 1.0, 1.0) or (event.kind == "enter" and timeline.repeats_state(event)):
             continue
-        cause = _find_cause(event, mine, late, master_down, moves[-1][1] if moves else "")
+        cause = _find_cause(event, timeline, timeouts, master_down, moves[-1][1] if moves else "")
         if cause == "restart":
             continue  # the first change of state after a start is normal
         # A forced election counts twice: the addresses moved away and came back.
@@ -218,41 +246,28 @@ def _merge_close_times(times: Sequence[float], gap: float) -> list[LogEvent]:
     return [LogEvent(at, 0, "election") for at in firsts]
 
 
-def _repeats_state(event: LogEvent, mine: Sequence[LogEvent]) -> bool:
-    before = [e for e in mine if e.kind == "enter" and e.at <= event.at and e is not event]
-    return bool(before) and before[-1].detail == event.detail
-
-
-def _has_event_near(event: LogEvent, mine: Sequence[LogEvent], kind: str, before: float, after: float) -> bool:
-    return any(e.kind == kind and event.at - before <= e.at <= event.at + after for e in mine)
-
-
-def _has_local_reason(event: LogEvent, mine: Sequence[LogEvent], master_down: float) -> bool:
+def _has_local_reason(event: LogEvent, timeline: _Timeline, master_down: float) -> bool:
     """Return whether the log has a reason other than missing adverts before a timeout."""
     before = master_down + 1.0
-    reasons = ("lower", "goodbye", "refused", "start", "init", "link")
-    return (
-        any(_has_event_near(event, mine, kind, before, 0) for kind in reasons)
-        or _has_event_near(event, mine, "stall", 1.0, _NEAR)
-        or any(e.kind == "enter" and e.detail == "FAULT" and 0 <= event.at - e.at <= before for e in mine)
+    reasons = ("lower", "goodbye", "refused", "start", "init", "link", "fault")
+    return any(timeline.has_near(event, kind, before, 0) for kind in reasons) or timeline.has_near(
+        event, "stall", 1.0, _NEAR
     )
 
 
-def _find_cause(
-    event: LogEvent, mine: Sequence[LogEvent], late: Sequence[LogEvent], master_down: float, last: str
-) -> str:
+def _find_cause(event: LogEvent, timeline: _Timeline, timeouts: _Timeline, master_down: float, last: str) -> str:
     """Return the cause of a move: the first kind of event found near enough to it."""
     before = master_down + 2.0
     leaves = event.detail != "BACKUP"
     candidates = {
-        "stall": _has_event_near(event, mine, "stall", _NEAR, _NEAR),
-        "interface": event.detail == "FAULT" or _has_event_near(event, mine, "link", before, 1.0),
-        "check": _has_event_near(event, mine, "check", before, 1.0),
-        "restart": _has_event_near(event, mine, "start", before, 0),
-        "adverts": any(e.at - 1.0 <= event.at <= e.at + 1.0 for e in late),
-        "refused": leaves and _has_event_near(event, mine, "refused", before, 0),
-        "handover": leaves and _has_event_near(event, mine, "goodbye", before, 0),
-        "peer": leaves and _has_event_near(event, mine, "lower", before, 0),
+        "stall": timeline.has_near(event, "stall", _NEAR, _NEAR),
+        "interface": event.detail == "FAULT" or timeline.has_near(event, "link", before, 1.0),
+        "check": timeline.has_near(event, "check", before, 1.0),
+        "restart": timeline.has_near(event, "start", before, 0),
+        "adverts": timeouts.has_near(event, "timeout", 1.0, 1.0),
+        "refused": leaves and timeline.has_near(event, "refused", before, 0),
+        "handover": leaves and timeline.has_near(event, "goodbye", before, 0),
+        "peer": leaves and timeline.has_near(event, "lower", before, 0),
     }
     # A return to BACKUP has the same cause as the move before it.
     other = last if not leaves and last else "election" if event.kind == "election" else "handover"
