@@ -11,10 +11,17 @@ NR == 1 { # shows how far back the log goes
   if ($0 == "!") { none = 1; exit }
   print source " " (match($0, /\[ *[0-9]+\.[0-9]+\]/) ? substr($0, RSTART, RLENGTH) : "")
 }
-# A crash report names the program's file. Line breaks in that name make further lines with the same time.
-/segfault at|traps: | trap / && match($0, /\[ *[0-9]+\.[0-9]+\]/) { crash_time = substr($0, RSTART, RLENGTH) }
+# A crash report names the program's file, and other messages quote a user's text, such as a mount option. Line breaks in
+# it make further lines, which have the same time or are indented. The time alone is no sign: real messages share it too.
+/segfault at|traps: | trap |['"]/ && match($0, /\[ *[0-9]+\.[0-9]+\]/) && !/^[ \t]/ {
+  time = substr($0, RSTART, RLENGTH)
+  if (time == user_text_time) next
+  user_text_time = time; user_text_line = NR
+  if (/segfault at|traps: | trap /) next
+}
+function continues_user_text() { return /^[ \t]/ || user_text_line && NR > user_text_line && index($0, user_text_time) }
 # the first line may match too: a cleared or wrapped log can start with any message
-is_network_message() && !(crash_time != "" && index($0, crash_time)) {
+is_network_message() && !continues_user_text() {
   time = "-"; text = substr($0, 1, 600); sub(/^<[0-9]+>/, "", text)
   if (match(text, /\[ *[0-9]+\.[0-9]+\]/)) {
     time = substr(text, RSTART + 1, RLENGTH - 2); sub(/^ +/, "", time)

@@ -90,7 +90,9 @@ def read_log(awk: str, message: str, seconds: range = range(6, 11), copies: int 
 
 
 def read_kernel_log(awk: str, lines: Iterable[str], **variables: object) -> str:
-    return run_awk(awk, kernel_log.COUNT_MESSAGES, (f"[ 1.5] {line}" for line in lines), source="dmesg", **variables)
+    """Each message has its own time, which the kernel repeats after a line break."""
+    stamped = (f"[ {at}.5] {line}" for at, message in enumerate(lines, 1) for line in message.split("\n"))
+    return run_awk(awk, kernel_log.COUNT_MESSAGES, stamped, source="dmesg", **variables)
 
 
 def add_secrets(lines: Iterable[str], seed: int, *, inside: bool) -> Iterator[tuple[str, str]]:
@@ -208,7 +210,19 @@ def test_a_reduced_kernel_message_has_the_values_of_the_whole_line(awk: str) -> 
 
 def test_the_name_of_a_crashed_program_s_file_cannot_pose_as_a_kernel_message(awk: str) -> None:
     lines = ("a[7]: segfault at 0 ip 0 sp 0 error 4 in a", "nf_conntrack: table full, dropping packet", "[400000+1000]")
-    assert read_kernel_log(awk, lines) == "dmesg [ 1.5]\n"
+    assert read_kernel_log(awk, ["\n".join(lines)]) == "dmesg [ 1.5]\n"
+
+
+@pytest.mark.parametrize("prefix", ["[ 1.5] ", "       ", "       [ 2.5] "])
+def test_a_mount_option_cannot_pose_as_a_kernel_message(awk: str, prefix: str) -> None:
+    option = ("filler", "TCP: out of memory", "TCP: out of memory'")
+    lines = ["[ 1.5] tmpfs: Unknown parameter 'a'", *(prefix + line for line in option)]
+    assert run_awk(awk, kernel_log.COUNT_MESSAGES, lines, source="dmesg") == "dmesg [ 1.5]\n"
+
+
+def test_kernel_messages_of_one_clock_tick_all_count(awk: str) -> None:
+    lines = ["[ 1.5] ------------[ cut here ]------------", *["[ 1.5] TCP: out of memory"] * 2]
+    assert run_awk(awk, kernel_log.COUNT_MESSAGES, lines, source="dmesg").endswith("\n2 1.5 1.5 TCP: out of memory\n")
 
 
 def test_the_name_of_a_process_cannot_pose_as_a_kernel_message(awk: str) -> None:
