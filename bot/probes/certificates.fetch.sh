@@ -19,13 +19,13 @@ while [ $# -ge 2 ]; do
     ::%*) at=$(first_address -6) ;;
   esac
   case $at in fe80:*) at="[$at%$device]" ;; *:*) at="[$at]" ;; esac
-  said=$(timeout 2 openssl s_client -connect "$at:$1" </dev/null 2>/dev/null)
-  status=$?
+  # openssl also prints whatever the server sends after the handshake.
+  said=$({ timeout 2 openssl s_client -connect "$at:$1" </dev/null; echo " $?"; } 2>/dev/null | head -c 65536)
   case $said in
     *'-----BEGIN CERTIFICATE-----'*)
       said=${said#*-----BEGIN CERTIFICATE-----}
       printf 'certificate %s' "$1"; printf ' %s' ${said%%-----END*}; echo ;;
-    *) case $status in 124 | 137 | 143) echo "silent $1"; exit 0 ;; *) echo "none $1" ;; esac ;;
+    *) case $said in *' 124' | *' 137' | *' 143') echo "silent $1"; exit 0 ;; *) echo "none $1" ;; esac ;;
   esac
   shift 2
 done

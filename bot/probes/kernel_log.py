@@ -193,4 +193,5 @@ PROBE = Probe(
     facts=KernelLogFacts,
     cost=Cost.MODERATE,
     timeout=10.0,
+    quotes_logs=True,
 )

@@ -5,11 +5,18 @@
 # Without root most links are closed, but everybody may read the network files of a process: two processes whose net/dev
 # has the same inode are in the same namespace.
 
+# Users can create any number of namespaces, so those of the visit and of pid 1 are listed regardless of the limit.
+PRINT_NAMESPACES='
+  function is_hosts(id) { return id == own || least[id] == 1 }
+  function print_namespaces(   id, listed) {
+    for (id in least) listed += is_hosts(id)
+    for (id in least) if (is_hosts(id) || listed++ < most) print id, least[id], count[id]
+  }'
 find_namespaces() { # pid of the visit's shell; sets and exports $NETNS and the other NETNS_ variables
   NETNS= NETNS_TOTAL=0 NETNS_SELF= NETNS_UNREAD= NETNS_CLOSED= NETNS_NAMELESS= closed=
   # shellcheck disable=SC2046 # split into words on purpose
   eval "$(ls -lnd $(printf ' %s/ns/net' /proc/[0-9]*; [ -z "$sized" ] || printf ' %s/fd' /proc/[0-9]*) |
-    awk -v self="$1" -v most="$MAX_NETNS" '
+    awk -v self="$1" -v most="$MAX_NETNS" "$PRINT_NAMESPACES"'
     $NF ~ /^net:\[[0-9]+\]$/ {
       split($(NF - 2), part, "/"); pid = part[3] + 0; id = substr($NF, 6, length($NF) - 6)
       if (!(id in least)) { total++; least[id] = pid } else if (pid < least[id]) least[id] = pid
@@ -20,7 +27,7 @@ find_namespaces() { # pid of the visit's shell; sets and exports $NETNS and the 
     $NF ~ /^\/proc\/[0-9]+\/fd$/ { table[++tables] = $5 + 0 " " $NF }
     END {
       print "NETNS_TOTAL=" total + 0 " NETNS_SELF=" own " closed=\047" closed "\047"; printf "NETNS=\047"
-      for (id in least) if (shown++ < most) print id, least[id], count[id]
+      print_namespaces()
       printf "\047\nSIZES=\047"
       for (i = 1; i <= tables; i++) print "/proc/sizes:" table[i]
       print "\047"
@@ -35,7 +42,7 @@ add_closed_processes() { # pid of the visit's shell, then the words of $NETNS
   # Namespace ids and process counts are tried as pids too. That is harmless, and saves a loop.
   # shellcheck disable=SC2046,SC2086 # split into words on purpose
   eval "$(ls -id $(printf ' /proc/%s/net/dev' "$@" $closed) | awk -v self="$1" -v known="$*" -v closed="$closed" \
-    -v own="$NETNS_SELF" -v total="$NETNS_TOTAL" -v most="$MAX_NETNS" '
+    -v own="$NETNS_SELF" -v total="$NETNS_TOTAL" -v most="$MAX_NETNS" "$PRINT_NAMESPACES"'
     $1 ~ /^[0-9]+$/ && $2 ~ /^\/proc\/[0-9]+\/net\/dev$/ { split($2, part, "/"); file[part[3]] = $1 }
     END {
       n = split(known, word, " ")
@@ -56,7 +63,7 @@ add_closed_processes() { # pid of the visit's shell, then the words of $NETNS
       }
       print "NETNS_TOTAL=" total + 0 " NETNS_UNREAD=\047" lost "\047 NETNS_CLOSED=\047" shown "\047"
       printf "NETNS_NAMELESS=\047%s\047\nNETNS=\047", nameless
-      for (id in least) if (listed++ < most) print id, least[id], count[id]
+      print_namespaces()
       print "\047"
     }')"
   NETNS=${NETNS%"$nl"}

@@ -23,7 +23,7 @@ from bot.core.visit.probe import (
     Unknown,
 )
 from bot.core.visit.program import sample_numbers, section_seconds
-from bot.core.visit.quotes import remove_quotes
+from bot.core.visit.quotes import QUOTE, QuotedLine, find_quotes, remove_quotes
 from bot.core.visit.snapshot import ProbeOutcome
 
 _Title = tuple[bytes, ...]
@@ -52,6 +52,27 @@ def split_sections(
     known: Mapping[_Title, tuple[Probe[Any], int]] = {
         (probe.name.encode(), b"%d" % n): (probe, n) for probe in probes for n in sample_numbers(probe)
     }
+    found, ended = _find_sections(stdout, known, nonce)
+    span = _measure_span(found.values(), asked)
+    readings: dict[str, dict[int, Reading]] = {}
+    for title, section in found.items():
+        probe, sample = known[title]
+        readings.setdefault(probe.name, {})[sample] = _make_reading(probe, section, span)
+    text = stdout.decode(errors="replace")
+    return VisitOutput(readings, ended, plain=keep_one_line_per_break(text) is text)
+
+
+def collect_quotes(stdout: bytes, probes: Sequence[Probe[Any]], *, nonce: str) -> tuple[QuotedLine, ...]:
+    """Return the quoted lines of the probes that read logs. In other sections, a user's text can imitate them."""
+    if QUOTE.encode() not in stdout:
+        return ()
+    titles = {(probe.name.encode(), b"%d" % n) for probe in probes if probe.quotes_logs for n in sample_numbers(probe)}
+    sections, _ = _find_sections(stdout, titles, nonce)
+    return tuple(quote for _, _, text, _ in sections.values() for quote in find_quotes(text))
+
+
+def _find_sections(stdout: bytes, known: Collection[_Title], nonce: str) -> tuple[dict[_Title, _Section], bool]:
+    """Return the first section with each known title, and whether the program ran to its end."""
     found: dict[_Title, _Section] = {}
     ended = False
     opened = closed = b""
@@ -70,13 +91,7 @@ def split_sections(
                 ended = True
             case _:
                 opened = closed = b""
-    span = _measure_span(found.values(), asked)
-    readings: dict[str, dict[int, Reading]] = {}
-    for title, section in found.items():
-        probe, sample = known[title]
-        readings.setdefault(probe.name, {})[sample] = _make_reading(probe, section, span)
-    text = stdout.decode(errors="replace")
-    return VisitOutput(readings, ended, plain=keep_one_line_per_break(text) is text)
+    return found, ended
 
 
 def _parse_section(opened: bytes, closed: bytes) -> tuple[_Title, _Section]:

@@ -184,6 +184,8 @@ class Probe(Generic[F]):
     """The plugin that provides it, with its version. netdiag sets this when it loads the plugin."""
     given: tuple[tuple[str, str], ...] = ()
     """Its parameters in this visit (`bot.core.visit.program.give_parameters`)."""
+    quotes_logs: bool = False
+    """Whether its script may print quoted log lines (`bot.core.visit.quotes`). Those of other probes are discarded."""
 
     def __hash__(self) -> int:
         """Hash by name, because data prepared for a visit's probes is looked up once per host."""

@@ -12,9 +12,8 @@ from bot.core.live_mapping import pin
 from bot.core.playbook.playbook import Playbook, required_by_playbooks
 from bot.core.report.report import HostReport, ProbeCoverage, Status
 from bot.core.visit import program as visit
-from bot.core.visit.output import parse_output
+from bot.core.visit.output import collect_quotes, parse_output
 from bot.core.visit.probe import Probe, Unknown
-from bot.core.visit.quotes import find_quotes
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.diagnosis.raw_visit import RawVisit, run_visit
 from bot.engine.kubernetes import Kubernetes
@@ -103,7 +102,7 @@ class Observer:
             outcomes,
             not_root=not_root,
             login_seconds=output.login_seconds,
-            quotes=find_quotes(output.stdout),
+            quotes=collect_quotes(output.stdout, probes, nonce=nonce),
         )
         if self.kubernetes and "endpoints" in outcomes:
             seen = await self.kubernetes.add_endpoints(host, seen)

@@ -331,4 +331,5 @@ PROBE = Probe(
     labels=("silent_peers", "kernel_tables"),
     gather=GATHER,
     beside=("packet_filter", "keepalived"),
+    quotes_logs=True,
 )

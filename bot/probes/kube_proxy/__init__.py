@@ -85,6 +85,7 @@ SCRIPT = (
         __name__,
         "read_node.sh",
         MAX_ROWS=MAX_ROWS,
+        MAX_RESPONSE_BYTES=4_000_000,
         REMOVE_NAMES=REMOVE_NAMES,
         HEX_ADDRESS=HEX_ADDRESS,
         LIST_SERVICES=read_script(__name__, "list_services.awk"),

@@ -14,8 +14,8 @@ done
 fetch() { # port and path; prints the body, whatever the HTTP status
   for host in 127.0.0.1 '[::1]'; do # with an IPv6 bindAddress, the metrics are on ::1 only
     if command -v curl >/dev/null; then curl -gs -m 2 --noproxy '*' "http://$host:$1"; [ $? = 7 ] || return 0
-    else wget -q -T 2 -t 1 --no-proxy --content-on-error -O - "http://$host:$1"; [ $? = 4 ] || return 0; fi
-  done 2>/dev/null
+    else wget -q -T 2 -t 1 --no-proxy --max-redirect=0 --content-on-error -O - "http://$host:$1"; [ $? = 4 ] || return 0; fi
+  done 2>/dev/null | head -c "$MAX_RESPONSE_BYTES" # any user can listen on these ports if kube-proxy does not
 }
 echo "now $(date +%s)"
 if [ -n "$proxy" ]; then
@@ -30,7 +30,8 @@ if [ -n "$proxy" ]; then
     $0 == "read" { print "connections", open + 0 }'
 fi
 if [ "$state" != T ]; then
-  fetch 10249/metrics | sed -n 's/^kubeproxy_sync_proxy_rules_last_\(queued_\)\{0,1\}timestamp_seconds/metric \1at/p'
+  fetch 10249/metrics | sed -n 's/^kubeproxy_sync_proxy_rules_last_\(queued_\)\{0,1\}timestamp_seconds/metric \1at/p' |
+    awk 'NR <= 8 { print substr($0, 1, 200) }'
   ! fetch 10256/livez | grep -q '"healthy": *false' || echo unhealthy
 fi
 

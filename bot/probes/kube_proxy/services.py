@@ -1,7 +1,7 @@
 """Matches the Services that the `kube_proxy` probe printed with the sockets of the node's network namespaces."""
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from ipaddress import IPv4Address, IPv6Address, ip_address
 
@@ -9,7 +9,7 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, JoinedFacts
 from bot.probes._flow import parse_hex_address
 from bot.probes._text import decode_socket, format_socket
-from bot.probes.netns import label_namespaces
+from bot.probes.netns import get_namespaces, label_namespaces
 
 
 class EmptyService(Facts):
@@ -61,7 +61,7 @@ class _Namespace:
 def parse_services(lines: Iterable[str], seen: JoinedFacts) -> tuple[list[LocalEndpoint], list[EmptyService]]:
     """Return the local endpoints, and the Services without endpoints that are in use. Raises ValueError, ParseError."""
     labels, spaces = label_namespaces(seen), list[_Namespace]()
-    owners: dict[Address, _Namespace] = {}
+    claims: defaultdict[Address, dict[str, _Namespace]] = defaultdict(dict)
     peers: defaultdict[tuple[str, bool], set[str]] = defaultdict(set)
     routes: list[tuple[EmptyService, tuple[Address, int] | None]] = []
     for line in lines:
@@ -69,7 +69,7 @@ def parse_services(lines: Iterable[str], seen: JoinedFacts) -> tuple[list[LocalE
             case ["namespace", netns] if netns.isdecimal():
                 spaces.append(_Namespace(netns, labels[netns]))
             case ["address", address] if spaces:
-                owners[ip_address(address)] = spaces[-1]
+                claims[ip_address(address)][spaces[-1].id] = spaces[-1]
             case ["listens", socket] if spaces:
                 spaces[-1].listeners.add(decode_socket(socket))
             case ["peer", netns, socket, state] if netns.isdecimal():
@@ -82,6 +82,7 @@ def parse_services(lines: Iterable[str], seen: JoinedFacts) -> tuple[list[LocalE
     def find_clients(places: Iterable[str], *waiting: bool) -> dict[str, list[str]]:
         return {"clients": sorted({one for place in places for state in waiting for one in peers[place, state]})}
 
+    owners = _find_owners(claims, seen)
     routes.sort(key=lambda route: route[0].name == "hostPort")  # a Service is the more familiar name
     local = [(one, *at) for one, at in routes if at and one.frontends[0].endswith("/tcp")]
     local = [(one, address, port) for one, address, port in local if address in owners]
@@ -101,6 +102,14 @@ def parse_services(lines: Iterable[str], seen: JoinedFacts) -> tuple[list[LocalE
     ]
     empty = (one.model_copy(update=find_clients(one.frontends, True)) for one, endpoint in routes if endpoint is None)
     return endpoints, [service for service in empty if service.clients]
+
+
+def _find_owners(claims: Mapping[Address, Mapping[str, _Namespace]], seen: JoinedFacts) -> dict[Address, _Namespace]:
+    """Return the pod of each address that only one pod has. Any user can add an address to a namespace of their own."""
+    # Only root can mount a namespace on the host, as a CNI runtime does.
+    pods = {space.id for space in get_namespaces(seen).values() if space.pod or space.mounted}
+    holders = {address: [one for one in spaces.values() if one.id in pods] for address, spaces in claims.items()}
+    return {address: spaces[0] for address, spaces in holders.items() if len(spaces) == 1}
 
 
 def _identify(service: EmptyService) -> str:

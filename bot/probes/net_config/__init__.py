@@ -14,6 +14,7 @@ from pydantic import Field
 from bot.core.visit.probe import Cost, Facts, JoinedFacts, ParseError, Probe, Reading, Scope
 from bot.core.visit.scripts import read_script
 from bot.probes._text import FIND_IP, FIND_RULE_SAVERS, require_evidence, require_tools
+from bot.probes._unprivileged import NOBODY, UNUSED_GROUP
 from bot.probes.listen_queues import ListenFacts
 from bot.probes.net_config.normalise import (
     OFFLOADS,
@@ -57,7 +58,7 @@ def compose_script(*, full: bool) -> str:
     return (FIND_IP + FIND_RULE_SAVERS + require_tools("grep", "head")) + read_script(
         __name__,
         "enter_namespaces.sh",
-        READ=read_script(__name__, "read_namespace.sh"),
+        READ=read_script(__name__, "read_namespace.sh", NOBODY=NOBODY, UNUSED_GROUP=UNUSED_GROUP),
         SYSCTLS=_SYSCTLS,
         OFFLOADS="|".join(OFFLOADS),
         full="yes" if full else "",

@@ -43,7 +43,9 @@ done 2>/dev/null
 
 [ -n "$full" ] && command -v ethtool >/dev/null || exit 0
 echo '= offload'
+# If an interface has just been deleted, the kernel loads a module of that name for a privileged caller.
+drop_privileges=; [ -n "$own" ] || drop_privileges="nsenter -S $NOBODY -G $UNUSED_GROUP"
 for link in ipv4/conf/*; do
-  case ${link##*/} in -* | *[!A-Za-z0-9_.@+-]*) ;; *) ethtool -k "${link##*/}" 2>/dev/null ;; esac
+  case ${link##*/} in -* | *[!A-Za-z0-9_.@+-]*) ;; *) $drop_privileges ethtool -k "${link##*/}" 2>/dev/null ;; esac
 done | grep -E "^(Features for |($OFFLOADS):)"
 :
