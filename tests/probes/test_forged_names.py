@@ -168,6 +168,22 @@ def test_only_services_with_a_listener_are_asked_whether_they_can_reload(cgroup:
     assert re.findall("no-reload (.*)", said) == ["web.service"]
 
 
+DUPLICATED_LISTENER = """
+import resource
+resource.setrlimit(resource.RLIMIT_NOFILE, (10000, 10000))
+listener = socket.create_server(("127.0.0.1", 8003))
+copies = [os.dup(listener.fileno()) for _ in range(9000)]
+# A small stack lowers the limit on a command's arguments to 128 kB.
+made["said"] = subprocess.check_output(["sh", "-c", f"ulimit -s 512; {SCRIPT}"], env=env, text=True)
+"""
+
+
+def test_a_listener_with_many_descriptors_does_not_hide_the_services(cgroup: Path) -> None:
+    scene = f"SCRIPT = {SCRIPTS['services']!r}\n{SERVICES}{DUPLICATED_LISTENER}"
+    said = visit(with_cgroup(cgroup, scene), ["identity"]).made["said"]
+    assert re.findall("no-reload (.*)", said) == ["web.service"]
+
+
 VICTIM, OWN = "ab" * 32, "cd" * 32
 POD = "kubepods.slice/kubepods-pod121157b5_c67d_4c3e_9052_cb27bbb711fb.slice"
 IMITATED_POD = f"""
