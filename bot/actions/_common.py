@@ -20,13 +20,16 @@ POD_SUFFIX = re.compile(r"(-[bcdfghjklmnpqrstvwxz2456789]{8,10})?-[bcdfghjklmnpq
 """The suffix that Kubernetes adds to a Deployment's name for each pod. It has no vowels, so it never spells a word."""
 
 _SKIP_FOREIGN_FILE = (
-    'if [ -k "$dir" ]; then [ -O "$file" ] || continue;'
+    'owner=$(stat -c %u "$file"); if [ -k "$dir" ]; then [ "$owner" = "$(id -u)" ] || continue;'
     ' elif [ ! -O "$dir" ]; then'
     ' case ${file##*/} in "${dir##*/}"*) ;; *) [ "${dir##*/}" = "$1" ] || continue ;; esac; fi;'
 )
-"""sh: anybody can write to a sticky directory such as /run/lock, and a service's own one speaks only for it."""
+"""sh: anybody can write to a sticky directory such as /run/lock, and a service's own one speaks only for it.
+
+Unlike `test -O`, `stat` does not follow a symlink that has just replaced the file.
+"""
 _READ_PID = (
-    'owner=$(stat -c %u "$file"); user=$(stat -c %u "$dir"); [ "$user" != 0 ] || user=$owner;'
+    'user=$(stat -c %u "$dir"); [ "$user" != 0 ] || user=$owner;'
     f' case $user:$(stat -c %A "$dir") in 0:d????-??-? | 0:*[tT] | [1-9]*) ;; *) user={NOBODY} ;; esac;'
     f' drop=; [ "$user" = "$(id -u)" ] || drop="setpriv --reuid $user --regid {UNUSED_GROUP} --clear-groups";'
     f' $drop true 2>/dev/null || drop="nsenter -S $user -G {UNUSED_GROUP}";'

@@ -31,12 +31,13 @@ gRPC frame of 68 bytes with these two protobuf fields. Many nodes have no crictl
 
 READ_STATE = (
     'state=down; for log in "/var/log/containers/$1"-*.log; do id=${log#"/var/log/containers/$1"-}; id=${id%.log}; '
-    '[ ${#id} != 64 ] || [ "$id" = "$2" ] || ! grep -hs "$id" /proc/[0-9]*/cgroup | grep -qv /user.slice/ || '
+    '[ ${#id} != 64 ] || [ "$id" = "$2" ] || ! grep -hs "$id" /proc/[0-9]*/cgroup | '
+    'grep -qvE "/user.slice/|[0-9a-f]{64}.*/.*$id" || '
     "state=restarted; done; echo $state"
 )
 """sh: prints whether a container other than $2 is running under the name $1, which the kubelet gives its log.
 
-Users can name the cgroups below user.slice, so those do not count.
+Users can name the cgroups below user.slice, and containers those below their own, so those do not count.
 """
 WAIT_FOR_START = (
     f'up() {{ [ "$({READ_STATE})" = restarted ]; }}; left=$3; '

@@ -51,9 +51,39 @@ def test_only_the_services_own_pid_file_counts(
         assert bool(run(shell, READ_MAIN_PROCESS.replace("/run/", f"{public_path}/"), "web")) == found
 
 
+@pytest.mark.skipif(os.geteuid() != 0, reason="needs root to create files of another user")
 @pytest.mark.parametrize("shell", SHELLS)
-@pytest.mark.parametrize(("parent", "state"), [("kubepods.slice", "restarted"), ("user.slice/user-7.slice", "down")])
-def test_a_users_cgroup_is_not_a_container(tmp_path: Path, shell: str, parent: str, state: str) -> None:
+def test_a_pid_file_that_becomes_a_symlink_in_a_sticky_directory_does_not_count(public_path: Path, shell: str) -> None:
+    sticky, of_root = public_path / "lock", public_path / "number"
+    sticky.mkdir()
+    sticky.chmod(0o1777)
+    (sticky / "web.pid").touch()
+    (sticky / "link").symlink_to(of_root)
+    for file in sticky.iterdir():
+        os.lchown(file, 1, 1)
+    before, link_test, after = READ_MAIN_PROCESS.replace("/run/", f"{public_path}/").partition(
+        '-L "$file" ] || continue;'
+    )
+    assert link_test
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE, user=1) as own:
+        of_root.write_text(f"{own.pid}\n")
+        of_root.chmod(0o644)
+        assert not run(shell, f'{before}{link_test} mv "$dir/link" "$file"; {after}', "web")
+
+
+@pytest.mark.parametrize("shell", SHELLS)
+@pytest.mark.parametrize(
+    ("parent", "state"),
+    [
+        ("kubepods.slice", "restarted"),
+        ("user.slice/user-7.slice", "down"),
+        (f"kubepods.slice/cri-containerd-{'c' * 64}.scope", "down"),
+    ],
+    ids=["runtime", "user", "container"],
+)
+def test_a_cgroup_that_a_user_or_container_named_is_not_a_container(
+    tmp_path: Path, shell: str, parent: str, state: str
+) -> None:
     earlier, stopped = "a" * 64, "b" * 64
     (tmp_path / f"web-{earlier}.log").touch()
     (tmp_path / "7").mkdir()
