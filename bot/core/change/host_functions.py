@@ -22,4 +22,7 @@ Why some things are done as they are:
 
 from bot.core.visit.scripts import read_script
 
-FUNCTIONS = read_script(__name__, "host_functions.sh") + read_script(__name__, "host_queue.sh")
+LIMITS_FILE = "/etc/netdiag/limits"
+
+FUNCTIONS = read_script(__name__, "host_functions.sh", LIMITS_FILE=LIMITS_FILE)
+FUNCTIONS += read_script(__name__, "host_queue.sh")

@@ -222,13 +222,35 @@ hear() {
   SAID=$*
 }
 
+# is_planned_namespace PID: succeed unless the plan expects this process in another network namespace than descriptor 7.
+is_planned_namespace() {
+  case $NAMESPACES in *" /proc/$1/ns/net="*) ;; *) return 0 ;; esac
+  opened=$(readlink /proc/self/fd/7)
+  case "$NAMESPACES " in *" /proc/$1/ns/net=$opened "*) return 0 ;; esac
+  echo "process $1 is no longer in the planned network namespace" >&2
+  return 1
+}
+
+# launch SECONDS ARGV...: replace this subshell with a command of the plan. A process can change its network namespace
+# after a check, so `nsenter -t PID -n` is run with a descriptor that was compared with the plan.
+launch() {
+  seconds=$1
+  shift
+  if [ "$1 ${2:-} ${4:-}" = 'nsenter -t -n' ]; then
+    exec 7<"/proc/$3/ns/net" && is_planned_namespace "$3" || exit 1
+    shift 4
+    set -- nsenter -n/proc/self/fd/7 "$@"
+  fi
+  permitted "$@" && exec timeout -s KILL "$seconds" "$@"
+}
+
 # look ARGV...: run a read-only command. Sets FLAT (stdout), ERRORS (stderr) and STATUS (the exit status, or empty if
 # it could not be started).
 look() {
   read -r mark </proc/sys/kernel/random/uuid
   heard=$(
     {
-      { timeout -s KILL "$LOOK" "$@" </dev/null 2>&1 >&4 4>&- 8>&- 9>&-; printf '\n%s %s\n' "$mark" "$?"; } |
+      { (launch "$LOOK" "$@") </dev/null 2>&1 >&4 4>&- 8>&- 9>&-; printf '\n%s %s\n' "$mark" "$?"; } |
         { hear "$mark"; printf '\n%s %s %s\n' "$mark" "$END" "$SAID"; }
     } 4>&1 | { hear "$mark"; printf '%s\n%s' "$SAID" "$END"; }
   )
@@ -271,21 +293,31 @@ act() {
     (
       [ -z "$REVERSIBLE" ] || offer_interruption
       umask 022
-      permitted "$@" && exec timeout -s KILL "$STEP" "$@"
+      launch "$STEP" "$@"
     ) </dev/null 1<>"$out" 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
     exit "$?"
   )
   ACTED=$?
   uptime
   [ "$ACTED" != 137 ] || [ $((UP - started)) -lt "$STEP" ] || OVERDUE=yes
-  [ "$ACTED" = 0 ] || hex "$(tr -ds '\000' ' ' <"$out" | tail -c 1024)"
+  [ "$ACTED" = 0 ] || explain_failure "$1" "$(tr -ds '\000' ' ' <"$out" | tail -c 1024)" "$kind-$index.out"
   [ "$out" = /dev/null ] || rm -f "$out" "$LOCK.step"
   tell "$kind" "$index" "$ACTED" "$HEX"
   [ "$ACTED" = 0 ] || keep_turn
   return "$ACTED"
 }
 
-# permitted ARGV...: succeed if the step may run now. The gate replaces this function.
+# explain_failure PROGRAM OUTPUT FILE: set HEX to what is sent about a failed step. An init script passes on the daemon's
+# own errors, which can contain secrets, so they stay in a file of the ledger entry unless the owner allows log lines.
+explain_failure() {
+  case $1 in service | rc-service) ;; *) hex "$2"; return ;; esac
+  if grep -qsE '^[[:space:]]*allow[[:space:]]+log-lines[[:space:]]*(#.*)?$' "${NETDIAG_LIMITS:-$LIMITS_FILE}"; then hex "$2"
+  elif write "$3" "$2$NL"; then hex "its output is in $E/$3 on the host"
+  else hex "its output could not be saved in $E on the host"
+  fi
+}
+
+# permitted ARGV...: succeed if the command may run now. The gate replaces this function.
 permitted() { :; }
 
 # eventually N FUNCTION: try up to N times, a second apart; only the last attempt is reported.

@@ -6,7 +6,7 @@ They are sent on standard input, so they appear in no process list, and a trunca
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
-from bot.core.change.change import Argv, Change, HostCheck, Plan
+from bot.core.change.change import Argv, Change, CompareMode, HostCheck, Plan
 from bot.core.change.host_functions import FUNCTIONS
 from bot.core.change.host_mains import APPLY, CONFIRM, DEADMAN, INQUIRE
 from bot.core.change.host_tools import ROLLBACK_TOOL
@@ -152,7 +152,16 @@ def _define_settings(change: Change, nonce: str, layout: HostLayout) -> str:
     tool = ROLLBACK_TOOL if change.plan.inverse else ""
     step = step_timeout(change.plan, layout)
     own = _assign(NONCE=nonce, ID=change.id, STEP=step, WITHIN=change.confirm_within, REVERSIBLE=tool)
-    return f"{own}\n{_define_layout(layout)}"
+    return f"{own}\n{_assign(NAMESPACES=_list_namespaces(change.plan))}\n{_define_layout(layout)}"
+
+
+def _list_namespaces(plan: Plan) -> str:
+    """The links that the plan expects, each as " /proc/PID/ns/net=net:[INODE]"."""
+    return "".join(
+        f" {check.argv[-1]}={check.expect}"
+        for check in (*plan.precondition, *plan.verify)
+        if check.argv[:-1] == ("readlink",) and check.compare == CompareMode.EQUALS
+    )
 
 
 def _define_layout(layout: HostLayout) -> str:

@@ -213,6 +213,8 @@ function add(record,   n, word, kind, checks, m, shape, pid, k, at, part, j, pie
     argv = (kind == "step" ? "SAME && " : "") GUARD "act " kind " " (COUNT[kind]++) argv (kind == "undo" ? "" : " || return 1")
   else argv = "check " kind " " (COUNT[kind]++) " " need(word[n - 1], "equals|differs", "comparison") " " quote(word[n]) argv " || ok=1"
   BODY[kind] = BODY[kind] "  " argv "\n"
+  if (kind ~ /^(pre|post)$/ && word[n - 1] == "equals" && shape[6] == "readlink|/proc/<pid>/ns/net")
+    NAMESPACES = NAMESPACES " /proc/" HOLE["pid"] "/ns/net=" word[n]
   if (kind == "pre" && word[n - 1] == "equals") PROVEN[pid, flatten(fill(shape[6], "argv")), word[n]] = 1
 }
 function recall(id, record,   file, state, line, n) { # loads the plan of a ledger entry; returns the entry's state
@@ -247,7 +249,7 @@ function change(verb,   id, plan, state, old, k, text, checks) {
   return "NONCE=" quote(need(HEAD[2], ID, "nonce")) " ID=" quote(id) " BOT_NOW=" number(HEAD[5], 99999999999, "time") \
     " CHANGE=" quote("netdiag-gate " protocol "\n" text PROOFS) "\ngate_check_ledger; gate_change " verb " " \
     quote("ID=" id " STEP=" number(HEAD[6], 1200, "step timeout") " WITHIN=" number(HEAD[7], 600, "confirmation time") \
-      " REVERSIBLE=" (BODY["undo"] == "" ? "" : "setsid") "\n") " " \
+      " REVERSIBLE=" (BODY["undo"] == "" ? "" : "setsid") " NAMESPACES=" quote(NAMESPACES "") "\n") " " \
     quote(define_checks("PRE", "pre") define_checks("POST", "post") define_checks("SAME", "same") \
       "INVERSE() {\n" BODY["undo"] "  return 0\n}\n") " " \
     quote("STEPS() {\n" BODY["step"] "  :\n}\n" define_checks("LASTS", "last") \

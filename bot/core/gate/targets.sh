@@ -23,7 +23,7 @@ named() { named_anywhere "$@" && on_host "$1"; }
 # an absent one. So what the kernel would delete must be exactly what the command says.
 permitted() {
   enter=
-  [ "$1" != nsenter ] || { enter="nsenter -t $3 -n"; shift 4; }
+  [ "$1" != nsenter ] || { enter="nsenter $2"; shift 2; }
   case $* in
     'ip '*' rule delete priority '*) is_exact=deletes_exact_rule list="$2 rule show" ;;
     'ip '*' route delete '*' table '*' metric '*) is_exact=deletes_exact_route list="$2 -o -d route show table $8 exact $6" ;;

@@ -1,6 +1,7 @@
 """Every plan of every action, and its revert, passes the gate and runs the same commands as in root mode."""
 
 import re
+import shlex
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -43,7 +44,7 @@ def compare_with_root_mode(gate: GateHost, change: Change) -> str:
     settings, *defined = re.split(r"^(?=[A-Z]+\(\) \{$)", functions, flags=re.MULTILINE)
     assert len(defined) == 7
     assert [text for text in defined if f"\n{text}" not in root] == []
-    assert [word for word in settings.split() if "\n{}='{}'\n".format(*word.split("=")) not in root] == []
+    assert [word for word in shlex.split(settings) if "\n{}='{}'\n".format(*word.split("=", 1)) not in root] == []
     return entry
 
 
