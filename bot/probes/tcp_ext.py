@@ -58,6 +58,7 @@ class TcpExtFacts(CounterFacts):
     """Counters by namespace id. A namespace that did not exist for the whole visit is left out."""
 
     fixed_counters: ClassVar[bool] = True
+    """A kernel has the same protocol counters in every namespace until it reboots."""
 
     def list_totals(self) -> Totals:
         return {

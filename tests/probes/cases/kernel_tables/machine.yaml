@@ -52,5 +52,5 @@ facts:
   neighbours.arp.delta: {allocs: 0, destroys: 0, table_fulls: 32}
   neighbours.ndisc.delta.table_fulls: 0
   cpus:
-    - {cpu: 0, processed: 32, dropped: 5, squeezed: 0}
-    - {cpu: 2, processed: 256, dropped: 0, squeezed: 3}
+    - {cpu: 0, processed: 32, dropped: 5, squeezed: 0, value: {processed: 16, dropped: 21, squeezed: 1}}
+    - {cpu: 2, processed: 256, dropped: 0, squeezed: 3, value: {processed: 512, dropped: 0, squeezed: 5}}

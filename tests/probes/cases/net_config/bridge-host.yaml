@@ -44,6 +44,7 @@ facts:
       ipv4 address: {10.1.0.1/24: dev eth0}
       ipv4 rule: {"0": from all lookup local, "100": from 10.1.0.1 lookup 100}
       ipv4 route: {0.0.0.0/0 metric 100: via 10.1.0.2 dev eth0 proto dhcp}
+      ipv4 route defaults: {0.0.0.0/0 metric 100: via 10.1.0.2 dev eth0 proto dhcp}
       ipv6 address: {}
       sysctl: {net.ipv4.conf.eth0/100.arp_ignore: "1"}
       tuning: {net.core.somaxconn: "4096"}
