@@ -53,7 +53,18 @@ def test_an_unknown_name_is_refused_with_the_nearest(capsys: pytest.CaptureFixtu
     assert "no benchmark 'stroy'; did you mean \"story\"?" in said
     assert entry.main(["--list"]) == 0
     listed = [line.split()[0] for line in capsys.readouterr().out.splitlines()]
-    assert listed == ["answers", "fanout", "fleet", "host_cpu", "path", "story", "sweep", "terminal", "workers"]
+    assert listed == [
+        "answers",
+        "fanout",
+        "fleet",
+        "host_cpu",
+        "path",
+        "store",
+        "story",
+        "sweep",
+        "terminal",
+        "workers",
+    ]
 
 
 def test_what_was_skipped_is_named_and_the_rest_is_measured(benches, capsys, tmp_path: Path) -> None:

@@ -102,6 +102,7 @@ class Replayed:
         self._parsed: dict[tuple[str, tuple[str, ...]], Snapshot] = {}
         self._seen: dict[tuple[str, str, tuple[str, ...]], VisitResult] = {}
         self._state: dict[int, str] = {}
+        """By the identity of a visit's outcomes, which stay the same when a run adds the stored totals to it."""
         self.judged: dict[tuple[str, str], HostReport] = {}
         """(host, state) to the report of it, once for each."""
 
@@ -119,7 +120,7 @@ class Replayed:
                 self._parsed[key[1:]] = parsed
             seen = replace(self._parsed[key[1:]], host=host.name, labels=host.labels, groups=host.groups)
             self._seen[key] = seen
-            self._state[id(seen)] = state
+            self._state[id(seen.outcomes)] = state
         return self._seen[key]
 
     def judge(self, host: Host, seen: VisitResult, playbooks: Sequence[Any], params: Mapping[str, Any]) -> HostReport:
@@ -129,7 +130,7 @@ class Replayed:
         """
         if isinstance(seen, HostFailure):
             return diagnose_host(host, seen, playbooks, params)
-        key = (host.name, self._state[id(seen)])
+        key = (host.name, self._state[id(seen.outcomes)])
         if key not in self.judged:
             told = diagnose_host(host, seen, playbooks, params)
             self.judged[key] = told.model_copy(update={"measures": (), "settings": SETTINGS})

@@ -267,7 +267,7 @@ async def test_a_bot_killed_at_any_point_leaves_nothing_twice_and_nothing_untold
     ends = await die_everywhere(tmp_path, 1, follows=True)
     assert {state for *_, state in ends} == {ChangeState.DONE, ChangeState.REVERTED, ChangeState.FAILED}
     places = {where: at for at, where, _ in ends}
-    assert {"before transact", "before run", "before observe"} <= {*places}
+    assert {"before transact", "before run", "before look"} <= {*places}
     # until somebody looks whether it helped, a change that needs another one is no different
-    rest = await die_everywhere(tmp_path, places["before observe"], follows=False)
-    assert (rest[0][1], {state for *_, state in rest}) == ("before observe", {ChangeState.DONE})
+    rest = await die_everywhere(tmp_path, places["before look"], follows=False)
+    assert (rest[0][1], {state for *_, state in rest}) == ("before look", {ChangeState.DONE})
