@@ -26,6 +26,7 @@ ERRORS = (
     '[error] 7#7: *9 limiting requests, excess: 5.6 by zone "api", client: 10.0.0.9',
     'UTC [7] FATAL:  no pg_hba.conf entry for host "10.0.0.9", user "shop", database "shop", no encryption',
     "app[7]: dial tcp: lookup db on 10.0.0.53:53: no such host",
+    "app[7]: read udp 10.0.0.1:4711->10.0.0.53:53: read: no route to host",
     "app[7]: tls: failed to verify certificate: x509: certificate signed by unknown authority",
 )
 ROUTINE = (
@@ -36,6 +37,7 @@ ROUTINE = (
     "[info] 7#7: *9 client prematurely closed connection, so upstream connection is closed too",
     'kubelet[7]: "Probe failed" output="dial tcp 10.0.0.9:80: connect: connection refused"',
     "named[7]: network unreachable resolving 'example.com/A/IN': 2001:db8::1#53",
+    "read UDPv4 [EHOSTUNREACH|EHOSTUNREACH]: No route to host (fd=4,code=113)",
     '+0000] "GET /health HTTP/1.1" 503 19',
     '+0000] "GET /no live upstreams HTTP/1.1" 404 19',
 )

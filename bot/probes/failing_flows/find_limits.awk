@@ -18,6 +18,8 @@ function classify(text) {
   # clients and scanners cause these, and a health checker's backend may be down on purpose
   if (text ~ /preauth|authenticat|client (closed|prematurely|timed out)|handshake error from|open[(][)]|kernel:/) return ""
   if (text ~ /status=deferred|postfix\/smtp\[/) return "" # a mail server always has some dead destinations to retry
+  # A UDP server reads this error when a client has left. It does not say which peer is unreachable.
+  if (text ~ /(read|recv)[^:.]*: no route to host/ && text !~ /connect|dial|upstream|backend|lookup|->/) return ""
   if (text ~ /no (live|healthy|available) (upstream|backend|server)|no server (is )?available/) return "erring"
   if (text ~ /<nosrv>.* (503|sc)/) return pid ? "" : "erring" # one line for each request, without the reason
   if (text ~ /health|probe|check[^a-z]/) return pid && text ~ / down|fail/ ? "erring" : ""
