@@ -23,11 +23,15 @@ findings:
       sent: delta(id, "OutSegs")
       percent: 100.0 * double(again) / double(max(1, sent))
       here: tcp_retransmits.connections.filter(c, c.netns == id && c.state == "ESTAB")
+      # A path that loses this much also drops retransmissions. A transfer that overshoots a queue loses one burst only.
+      failed_retries: delta(id, "TCPLostRetransmit") + delta(id, "TCPTimeouts")
+      in_bursts: again >= 200 && percent > 15.0 && 50 * failed_retries < again
     # On a quiet host, one retransmission exceeds 1%. A single dead peer causes fewer than 20.
     when: (sent >= 1000 && percent > params.percent) || (again >= 20 && percent > 5.0 * params.percent)
     severity:
-      critical: sent >= 1000 && percent > 5.0 * params.percent
-      else: warning
+      critical: sent >= 1000 && percent > 5.0 * params.percent && !in_bursts
+      warning: "!in_bursts"
+      else: info
     past:
       count: again
       of: sent
@@ -35,7 +39,7 @@ findings:
       share: 0.01
       when: percent > 5.0 * params.percent
       # A bulk transfer that fills a shaped link retransmits several percent, without harming anyone.
-      warning: percent > 20.0 * params.percent
+      warning: percent > 20.0 * params.percent && !in_bursts
       say: '{count} of {sent} TCP segments were retransmitted{label == "host" ? "" : " in " + label}'
       harm: 'TCP lost packets{label == "host" ? "" : label.size() < 17 ? " in " + label : " in a container"}'
     scope:
@@ -77,6 +81,7 @@ findings:
         run: ip -s -s link
     looks_like:
       - "Retransmitted SYNs are excluded from this rate and reported as `syn-retransmits`."
+      - "A bulk transfer loses a burst of segments when it overshoots a queue. If over 15% of segments were retransmitted with almost no timeouts or lost retransmissions, the severity is info."
       - "An occasional retransmission on a quiet host is ignored. netdiag needs to see at least 1,000 segments or 20 retransmissions."
     sources:
       - "https://docs.kernel.org/networking/snmp_counter.html"

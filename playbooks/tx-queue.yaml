@@ -7,7 +7,7 @@ params:
     about: how many sockets without an owner count as a problem
     default: 200
     min: 1
-probes: [qdisc, links, sockstat, socket_fds, netns, identity, kernel_log]
+probes: [qdisc, links, sockstat, socket_fds, netns, identity, kernel_log, tcp_ext]
 
 findings:
   - id: tx-queue-stuck
@@ -185,17 +185,21 @@ findings:
     let:
       share: double(q.drops) / double(max(1, q.drops + q.packets))
       full: q.limit > 0 && 10 * q.qlen > 8 * q.limit && 10 * q.qlen_before > 8 * q.limit
+      shaper: ([q.kind] + q.ancestors).exists(kind, kind in ["tbf", "htb", "hfsc", "cbq", "cake", "fq_codel"])
+      # A shaper drops packets on purpose, to slow senders down. That is harmless while they are TCP and do not stall.
+      harmless: >-
+        shaper && q.packets > q.drops && 10 * delta(q.netns, "OutSegs") >= 9 * q.packets
+        && delta(q.netns, "TCPTimeouts") == 0
     # A queue that holds packets and sends none is reported as `tx-queue-stuck`.
     where: q.packets > 0 || q.qlen == 0
     when: (q.drops >= 10 && share > 0.01) || (q.drops >= 3 && q.packets == 0) || full
-    severity: warning
+    severity: {warning: "!harmless", else: info}
     past:
       count: q.drops
       of: q.packets
       least: 50
       share: 0.005
-      # These drop packets on purpose, to slow senders down.
-      warning: '!([q.kind] + q.ancestors).exists(kind, kind in ["tbf", "htb", "hfsc", "cbq", "cake", "fq_codel"])'
+      warning: "!shaper"
       say: >-
         the {q.kind} qdisc of {q.device} dropped {count} packets and sent {q.packets}{q.host ? "" : " in " +
         q.netns_label}
@@ -242,6 +246,7 @@ findings:
       - >-
         fq_codel and similar qdiscs drop an occasional packet on purpose to slow senders down. Drop rates up to 1% are
         ignored.
+      - If a shaper is only slowing down this host's own TCP transfers, and none of them times out, the severity is info.
     sources:
       - tc(8); linux net/sched
 

@@ -453,7 +453,12 @@ time-wait-heavy:
 
 # retransmits
 retransmission-spike:
+  given: {delta(TCPLostRetransmit): 1000, delta(TCPTimeouts): 0}
   pairs:
+    - {delta(TCPLostRetransmit): 0, sent: 900, again: X, 199: warning, 200: info}
+    - {delta(TCPLostRetransmit): 0, sent: 10000, again: X, 1500: critical, 1501: info}
+    - {delta(TCPLostRetransmit): X, sent: 10000, again: 5000, 99: info, 100: critical}
+    - {delta(TCPLostRetransmit): 100, sent: 10000, again: X, 5000: critical, 5001: info}
     - {sent: X, again: 19, 999: healthy, 1000: warning}
     - {sent: 100000, again: X, 1000: healthy, 1001: warning}
     - {sent: 100, again: X, 19: healthy, 20: warning}
@@ -671,8 +676,11 @@ sockets-held-by-kernel:
     - {socket_fds.unwalked: 2, s.adrift: X, 400: healthy, 401: warning}
     - {s.used: X, 3333: warning, 3334: healthy}
 qdisc-drops:
-  given: {q: {packets: 100, drops: 0, limit: 1000, qlen: 0, qlen_before: 0}}
+  given: {q: {packets: 100, drops: 0, limit: 1000, qlen: 0, qlen_before: 0, netns: ns, kind: pfifo, ancestors: []}}
   pairs:
+    - {q.kind: tbf, q.drops: 20, delta(OutSegs): X, delta(TCPTimeouts): 0, 89: warning, 90: info}
+    - {q.kind: tbf, q.drops: 20, delta(OutSegs): 100, delta(TCPTimeouts): X, 0: info, 1: warning}
+    - {q.kind: tbf, q.drops: X, delta(OutSegs): 100, delta(TCPTimeouts): 0, 99: info, 100: warning}
     - {q.drops: X, 9: healthy, 10: warning}
     - {q.drops: 10, q.packets: X, 989: warning, 991: healthy}
     - {q.packets: 0, q.drops: X, 2: healthy, 3: warning}

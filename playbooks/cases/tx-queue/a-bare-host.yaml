@@ -1,6 +1,7 @@
 about: Neither tc nor the kernel's log nor sysfs could be read; nothing is called and nothing is excluded.
 recording: recordings/stuck.yaml
 facts:
+  tcp_ext: {}
   qdisc: {unknown: "tc: not found"}
   links: {unknown: "/sys/class/net: not there"}
   sockstat: {unknown: timed out after 20 s}

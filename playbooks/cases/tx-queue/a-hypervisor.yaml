@@ -1,5 +1,6 @@
 about: The kernel counts each tap queue of 300 virtual machines as a socket, and qemu holds all of them.
 facts:
+  tcp_ext: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   identity: {kernel: 5.14.0}

@@ -1,5 +1,6 @@
 about: As many sockets in no table, but a process holds a descriptor for each; that is a leak, and no queue's fault.
 facts:
+  tcp_ext: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   identity: {kernel: 4.19.25-coreos}

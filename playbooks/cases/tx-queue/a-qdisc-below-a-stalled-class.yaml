@@ -1,5 +1,6 @@
 about: fq_codel below a stalled htb class. The shaper is the cause and not the driver, so a flush would not help.
 facts:
+  tcp_ext: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   identity: {kernel: 6.1.0}

@@ -1,5 +1,6 @@
 about: The transmit queue overflowed since the previous visit.
 facts:
+  tcp_ext: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   identity: {kernel: 6.1.0}
   kernel_log: {}

@@ -1,5 +1,6 @@
 about: 'A shaper whose bucket is smaller than a packet drops everything, and nothing waits.'
 facts:
+  tcp_ext: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   identity: {kernel: 4.19.25-coreos}

@@ -1,5 +1,6 @@
 about: The founding incident; one of four queues was stopped and never woken, and 1000 closed sockets wait in it.
 facts:
+  tcp_ext: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   identity: {kernel: 4.19.25-coreos}

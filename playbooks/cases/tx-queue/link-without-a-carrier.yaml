@@ -1,5 +1,6 @@
 about: Packets wait on an interface whose cable is off; that is another fault, and an old kernel counts no sockets.
 facts:
+  tcp_ext: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   identity: {kernel: 4.19.25-coreos}

@@ -1,5 +1,6 @@
 about: Thousands of sockets, an accept queue full of ownerless ones among them; all are in the tables.
 facts:
+  tcp_ext: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   identity: {kernel: 4.19.25-coreos}

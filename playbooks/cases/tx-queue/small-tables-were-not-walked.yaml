@@ -1,5 +1,6 @@
 about: Sockets came adrift while we looked, and processes that may hold them were not walked; nobody is accused.
 facts:
+  tcp_ext: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   identity: {kernel: 4.19.25-coreos}

@@ -1,5 +1,7 @@
 about: A shaper of 8 bit/s holds 1485 packets, and the sockets that sent them and are closed; one cause, one symptom.
 recording: recordings/stuck.yaml
+facts:
+  tcp_ext: {}
 expect:
   status: critical
   findings:

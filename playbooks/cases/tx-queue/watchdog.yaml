@@ -1,5 +1,6 @@
 about: One card's watchdog rang in this visit, another's eight minutes ago; a third one's long ago is history.
 facts:
+  tcp_ext: {}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   identity: {kernel: 4.19.25-coreos}
