@@ -155,7 +155,7 @@ class MemoryHistory:
             for period, event in list_events_to_keep(host):
                 self.happened[period.end, host.host, event.fingerprint] = event
                 _drop(self.happened, sorted(key for key in self.happened if key[1] == host.host)[:-MAX_EVENTS])
-        self._record(visited.hosts, at, STORING_TIME)
+        self._record(visited.hosts, at, STORING_TIME, visited.settings_compared)
         self.known.update({(fault.host, fault.fingerprint): self._kept(fault, told=told) for fault in visited.faults})
 
     def _store_measures(self, visited: VisitResults) -> None:
@@ -164,13 +164,15 @@ class MemoryHistory:
             for key, point in visit_points(host, at).items():
                 self.points.setdefault((host.host, key), {})[0, at] = point
 
-    def _record(self, hosts: Sequence[HostReport], at: datetime, delay: timedelta = timedelta()) -> None:
+    def _record(
+        self, hosts: Sequence[HostReport], at: datetime, delay: timedelta = timedelta(), since: datetime | None = None
+    ) -> None:
         for host in hosts:
             name, taken = host.host, find_reading_time(host, at)
             if (host.settings or host.config) and not is_superseded(taken, self.seen.get(name, taken), at + delay):
                 self.seen[name], reading = taken, {**host.config, **host.settings}
                 self.kernel[name], changes = merge_reading(
-                    self.kernel.get(name, {}), reading, to_microseconds(at), taken
+                    self.kernel.get(name, {}), reading, to_microseconds(since or at), taken
                 )
                 if changes:
                     self.changed[name] = limit_changes([*self.changed.get(name, ()), *changes])

@@ -5,7 +5,6 @@ from datetime import datetime
 from types import MappingProxyType
 
 from bot.core.lean_model import share_equal
-from bot.core.report.fingerprint import compute_fingerprint
 from bot.core.report.report import Finding, HostReport, Severity, Status, UndecidedFinding
 from bot.core.trends import outliers
 from bot.core.trends.drift import AppliedSetting, ChangedSetting, find_changed_settings
@@ -141,11 +140,12 @@ def _setting_change_finding(host: str, drift: ChangedSetting) -> Finding:
         else "It was changed manually, by configuration management, or by a reboot. If that was not intended, set it "
         f"back and add it to /etc/sysctl.d. `netdiag diff {host}` shows what else changed."
     )
-    finding = make_trend_finding(
+    return make_trend_finding(
         CHANGED,
         host,
         title="Kernel setting changed",
         severity=Severity.INFO if by else Severity.WARNING,
+        # Each change is a separate fault, so the same change on another day is notified again.
         scope={"namespace": where, "setting": name, "since": drift.since.isoformat(timespec="seconds")},
         summary=f"{name} in {where} changed from {drift.before} to {drift.value} ({who})",
         cause=cause,
@@ -156,6 +156,3 @@ def _setting_change_finding(host: str, drift: ChangedSetting) -> Finding:
             "requester": by.requester if by else "",
         },
     )
-    # The values identify a change. Its time does not: the run that finds it and the store each read the clock.
-    change = {"namespace": where, "setting": name, "before": drift.before, "value": drift.value}
-    return finding.model_copy(update={"fingerprint": compute_fingerprint(finding.playbook, CHANGED, host, change)})

@@ -98,6 +98,9 @@ class VisitResults:
     hosts: Sequence[HostReport]
     faults: Sequence[Fault] = ()
     sweep: str = ""
+    settings_compared: datetime | None = None
+    """When the run looked for changed settings, if before `at`. A new value is stored with this time, which is part of
+    the fingerprint that the run reported."""
 
 
 class FleetHistory(Protocol):

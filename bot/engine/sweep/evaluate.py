@@ -62,7 +62,8 @@ class RunEvaluator:
         self, sweep: Sweep, fire: SweepRun, task: PlannedRun, hosts: Sequence[HostReport], seen: Mapping[str, Snapshot]
     ) -> tuple[SweepRun | None, Report]:
         """Evaluate and store a run. Returns the run, or None if another process took it over, and its report."""
-        hosts, moved = await self._add_trend_findings(sweep, task, hosts, self.clock.now())
+        compared = self.clock.now()
+        hosts, moved = await self._add_trend_findings(sweep, task, hosts, compared)
         async with self.annals.take_turn():  # taken this late because loading a fleet's history is slow
             at = self.clock.now()
             silences = await self.annals.history.silences(now=at)
@@ -76,7 +77,7 @@ class RunEvaluator:
             if sweep.channel:  # stored first, so that a stored digest always has its evidence
                 await sweep_evidence.store_evidence(self.journal, fire, report, said)
             done = replace(fire, phase=RunPhase.JUDGED, digest=said)
-            visited = VisitResults(at, task.run, report.hosts, changed, sweep.name)
+            visited = VisitResults(at, task.run, report.hosts, changed, sweep.name, settings_compared=compared)
             return (done if await self.annals.history.judged(done, visited) else None), report
 
     async def _update_faults(

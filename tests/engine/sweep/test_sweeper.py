@@ -20,6 +20,7 @@ from bot.core.report.report import Status
 from bot.core.report.request import RunProgress
 from bot.core.sweep.run import RunPhase, run_message_key
 from bot.core.sweep.sweep import QuietMode, Sweep, SweepConfig
+from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.faults.history import FaultHistory
 from bot.engine.ports.store import JournalDown
 from tests.fakes.approval import ALICE, BOB, slack
@@ -581,6 +582,34 @@ async def test_a_sweep_that_does_not_read_settings_knows_nothing_of_them_and_say
 
 
 # --- over the real store ----------------------------------------------------------------------------------------------
+
+
+async def test_a_changed_setting_is_posted_once_while_the_clock_runs_and_again_on_another_day(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    fleet = Fleet(hosts=1)
+    store = await Store.open(tmp_path, fleet.clock)
+    fleet.history, fleet.journal = store.history, store  # type: ignore[assignment]
+    fleet.sweeper = fleet.process()
+    settings: dict[str, str] = {}
+    monkeypatch.setattr(fleet.clock, "now", lambda: fleet.clock.tick(1))
+    monkeypatch.setattr(
+        "bot.engine.diagnosis.run.diagnose_host",
+        lambda *visit: diagnose_host(*visit).model_copy(update={"settings": dict(settings)}),
+    )
+
+    async def count_posts(value: str) -> int:
+        settings["host net.core.somaxconn"] = value
+        for _ in range(3):
+            await fleet.sweep()
+        return fleet.herald.news().count(("new", "setting-changed", "node-1"))
+
+    try:
+        assert [await count_posts(value) for value in ("4096", "128", "4096")] == [0, 1, 2]
+        fleet.clock.tick(86_400)
+        assert await count_posts("128") == 3
+    finally:
+        await store.close()
 
 
 async def test_the_real_store_remembers_what_was_told_over_a_restart(tmp_path: Path) -> None:

@@ -51,7 +51,7 @@ async def store_visits(connection: AsyncConnection, visited: VisitResults, *, to
             for host in some
         ]
         await upsert_rows(connection, visits, seen)
-    await put_settings(connection, visited.hosts, visited.at, delay=STORING_TIME)
+    await put_settings(connection, visited.hosts, visited.at, delay=STORING_TIME, since=visited.settings_compared)
     await put_totals(connection, {host.host: host.totals for host in visited.hosts if host.totals}, visited.at)
     await put_events(connection, visited.hosts)
     await put_faults(connection, visited.faults, _merge_notifications if told else _keep_stored_notifications)
@@ -183,7 +183,12 @@ async def get_changes(
 
 
 async def put_settings(
-    connection: AsyncConnection, hosts: Sequence[HostReport], at: datetime, *, delay: timedelta = timedelta()
+    connection: AsyncConnection,
+    hosts: Sequence[HostReport],
+    at: datetime,
+    *,
+    delay: timedelta = timedelta(),
+    since: datetime | None = None,
 ) -> None:
     for some in split_items([host for host in hosts if host.settings or host.config]):
         wanted = select(settings).where(settings.c.host.in_([host.host for host in some]))
@@ -194,7 +199,7 @@ async def put_settings(
             if row is not None and is_superseded(taken, row["seen"], at + delay):
                 continue
             held = json.loads(row["body"]) if row else {}
-            merged, changes = merge_reading(held, {**host.config, **host.settings}, to_microseconds(at), taken)
+            merged, changes = merge_reading(held, {**host.config, **host.settings}, to_microseconds(since or at), taken)
             if merged == held:
                 same.append({"name": host.host, "seen": taken})
             else:
