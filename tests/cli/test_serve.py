@@ -2,6 +2,7 @@
 
 import asyncio
 import socket
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -10,6 +11,20 @@ from bot.app import serve
 from bot.core.errors import ConfigError
 from tests import phrases
 from tests.cli.conftest import Netdiag
+
+BOOTED = """\
+name: booted
+title: Boot
+about: Has the host booted?
+probes: [identity]
+findings:
+  - id: not-booted
+    when: identity.boot_id == ""
+    severity: warning
+    say: the host has no boot id
+    because: The kernel sets it at boot.
+"""
+"""A playbook that is healthy on any machine, whichever daemons it runs."""
 
 
 @pytest.mark.parametrize("worked_before", [False, True])
@@ -30,14 +45,21 @@ def test_only_a_start_says_that_the_bot_cannot_work(
     assert "policy.yaml:1: not YAML" in (done.output if worked_before else str(done.exception))
 
 
-def test_a_host_can_be_diagnosed_while_the_database_is_away(netdiag: Netdiag, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_host_can_be_diagnosed_while_the_database_is_away(
+    netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """It may be away because of the very fault that somebody looks for."""
     pytest.importorskip("asyncpg")
     monkeypatch.setenv("NETDIAG_WINDOW", "0.2")
+    books = tmp_path / "playbooks"
+    books.mkdir()
+    (books / "booted.yaml").write_text(BOOTED)
+    monkeypatch.setenv("NETDIAG_PLAYBOOKS", str(books))
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))  # without `listen`, it refuses
         store = f"postgresql+asyncpg://netdiag@127.0.0.1:{closed.getsockname()[1]}/netdiag"
         monkeypatch.setenv("NETDIAG_STORE", store)
-        done = netdiag("run", "here", "clock")
+        done = netdiag("run", "here", "booted")
         assert (done.exit_code, "✔ ok  here" in done.output) == (0, True), done.output
+        assert done.output.count(phrases.STORE_UNAVAILABLE) == 1, done.output
         assert phrases.STORE_UNAVAILABLE in str(netdiag("changes", "list").exception)

@@ -39,7 +39,8 @@ class ComparingReader:
             kept = await self.history.totals(host.name)
         except JournalDown as error:
             # The report then covers only the sample, and the stored totals stay for the next visit.
-            log.warning("totals.not.read", host=host.name, why=str(error))
+            # The outage is reported once for the whole run, when it cannot be stored.
+            log.debug("totals.not.read", host=host.name, why=str(error))
             return seen
         return await recall_traffic(self.reader, host, seen, Comparison([one.unpack() for one in kept], self.sweep))
 
