@@ -16,7 +16,10 @@ from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.path.follow import FlowFollower
 from tests.engine.path.network import Network, network, playbooks
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
+pytestmark = [
+    pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces"),
+    pytest.mark.timeout(1_200),  # the first test to run also waits for `reports` to build and diagnose every scene
+]
 
 TRAFFIC = Path(__file__).with_name("traffic.py")
 BOOKS = ("traffic", "retransmits", "silent-peers", "listen-queue", "packet-filter")
