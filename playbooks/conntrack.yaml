@@ -33,7 +33,9 @@ findings:
     severity: critical
     past:
       # A lost race to insert an entry also counts as a drop.
-      count: max(0, dropped - t.delta["insert_failed"]) + t.delta["early_drop"]
+      count: >-
+        "drop" in t.value ? max(0, t.delta["drop"] - t.delta["insert_failed"]) + t.delta["early_drop"]
+        : not_applicable("this kernel has no conntrack drop counters")
       say: >-
         conntrack dropped {count} packets or evicted their entries because its table was full{label == "host" ? "" : "
         in " + label}

@@ -41,7 +41,10 @@ findings:
       shown_by: d.tool
       cut_off: names.take(10)
     harm: "{names[0]}{size(names) > 1 ? \" and others\" : \"\"} cannot reach other networks"
-    relief: "{names[0]}{size(names) > 1 ? \" and others\" : \"\"} can reach other networks again"
+    # A rule's counter does not show whose packets it denied between visits.
+    relief: >-
+      {size(names) == 0 ? "forwarded packets are no longer blocked" : names[0] + (size(names) > 1 ? " and others" : "")
+      + " can reach other networks again"}
     short: 'A firewall rule is {d.rejects ? "rejecting" : "dropping"} forwarded packets.'
     units:
       denied_per_second: {label: Denied, unit: packets/s, proves: true}

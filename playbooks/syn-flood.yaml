@@ -25,7 +25,8 @@ findings:
     when: delta(id, "TCPReqQFullDrop") > 0 || (beyond > 0 && cookies == "0")
     severity: critical
     past:
-      count: 'max(delta(id, "TCPReqQFullDrop"), cookies == "0" ? beyond : 0)'
+      # The sysctls of a quiet namespace are not read.
+      count: 'max(delta(id, "TCPReqQFullDrop"), beyond > 0 && cookies == "0" ? beyond : 0)'
       of: delta(id, "PassiveOpens")
       say: '{count} SYNs were dropped because the SYN queue was full{label == "host" ? "" : " in " + label}'
       harm: 'SYNs were dropped{label == "host" ? "" : label.size() < 17 ? " in " + label : " in a container"}'

@@ -84,11 +84,18 @@ class Denial(Facts):
     surge: bool = False
     """Only between visits: whether it denied far more than is usual for it, going by its earlier total."""
 
+
+class RuleTotal(Denial):
+    """A rule with a counter, and what it has denied so far."""
+
+    packets: int
+    """Packets that it has denied since it was added, or since its counter was reset."""
+
     def name_item(self) -> str:
         return name_item(MACHINE, self.tool, self.table, self.chain, self.rule)
 
     def restate(self, packets: int, seconds: float) -> Self:
-        before = (self.packets or 0) - packets
+        before = self.packets - packets
         surge = packets > before or (packets >= seconds and _SURGE_PARTS * packets > before)
         return self.model_copy(update={"packets": packets, "surge": surge})
 
@@ -128,19 +135,19 @@ class PacketFilterFacts(CounterFacts):
     """Listeners that NAT forwards a port of the host to, and whose clients are all denied afterwards."""
     lost_ever: int | None = None
     """The total of `lost` since boot; null on IPVS directors and from older gates."""
-    totals: list[Denial] = Field(default=[])
-    """Rules that have ever denied a packet, with their totals as `packets`; at most 200."""
+    totals: list[RuleTotal] = Field(default=[])
+    """Rules that have ever denied a packet; at most 200."""
 
     def list_totals(self) -> Totals:
         lost = {} if self.lost_ever is None else {"packets": self.lost_ever}
-        return {_LOST: lost} | {rule.name_item(): {"packets": rule.packets or 0} for rule in self.totals}
+        return {_LOST: lost} | {rule.name_item(): {"packets": rule.packets} for rule in self.totals}
 
     def restate(self, increase: Increase) -> Self:
         lost = increase.items[_LOST].get("packets", 0)
         grown = [(rule, increase.items[rule.name_item()].get("packets", 0)) for rule in self.totals]
         # A rule that the earlier visit did not list seems to be new. It is not, if it denied more than was lost.
         denials = [rule.restate(packets, increase.seconds) for rule, packets in grown if 0 < packets <= 2 * lost]
-        denials.sort(key=lambda rule: -(rule.packets or 0))
+        denials.sort(key=lambda rule: -rule.packets)
         restated = {"lost": lost, "seconds": increase.seconds, "denials": denials}
         return self.model_copy(update={**restated, "blocked": [], "blocked_forwards": []})
 
@@ -239,19 +246,19 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
     )
 
 
-def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[Denial], list[str]]:
+def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[RuleTotal], list[str]]:
     """Return the packets lost since boot, the totals of the rules, and the other lines. Equal rules are summed."""
     lost_ever, rest = None, []
-    totals: dict[str, Denial] = {}
+    totals: dict[str, RuleTotal] = {}
     for line in lines:
         if ever := re.fullmatch(r"ever (\d{1,20})", line):
             lost_ever = parse_number(ever[1])
         elif not line.startswith("total\t"):
             rest.append(line)
-        elif (found := _DENIAL.fullmatch(line)) and _DENYING.search(found[6]):
-            rule = _build_denial(found)
+        elif (found := _DENIAL.fullmatch(line)) and found[1] != "-" and _DENYING.search(found[6]):
+            rule = RuleTotal(**dict(_build_denial(found)))
             same = totals.get(rule.name_item())
-            packets = (rule.packets or 0) + (same.packets or 0 if same else 0)
+            packets = rule.packets + (same.packets if same else 0)
             totals[rule.name_item()] = rule.model_copy(update={"packets": packets})
     return lost_ever, list(totals.values()), rest if any(map(str.strip, rest)) else []
 

@@ -1,7 +1,7 @@
 """Every built-in finding that reads a counter also covers the time between visits, or says why it does not."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
@@ -14,7 +14,7 @@ from bot.core.graph import find_reachable
 from bot.core.playbook.file_format import FindingSpec
 from bot.core.playbook.lint_words import MAX_HARM
 from bot.core.report.events import is_counter_event
-from bot.core.report.report import Finding, Period
+from bot.core.report.report import Finding, HostReport, Period, Status
 from bot.core.visit.totals import VisitTotals
 from tests.playbooks.shipped import PROBES, SPECS, load_shipped, read_cases
 
@@ -49,8 +49,9 @@ def list_events(name: str) -> Iterator[Finding]:
             seen = replay_visit(case, file, playbook, PROBES)
             totals = VisitTotals(key="", taken=seen.taken, boot="", uptime=1)
             period = Period(start=seen.taken - timedelta(seconds=3), end=seen.taken)
-            past = HostPast(totals, PastFacts(PlainFacts.of(seen), period, totals), ())
-            yield from past.find_events([replace(playbook, checks=checks)], case.params)
+            past = HostPast(totals, PlainFacts.of(seen), PastFacts(PlainFacts.of(seen), period, totals), ())
+            found = past.find_events([replace(playbook, checks=checks)], case.params)
+            yield from (one for one in found if isinstance(one, Finding))
 
 
 @pytest.mark.parametrize("name", [name for name, spec in SPECS.items() if any(one.past for one in spec.findings)])
@@ -58,5 +59,33 @@ def test_every_past_makes_a_readable_event_in_some_case(name: str) -> None:
     events = list(list_events(name))
     assert {event.id for event in events} == {finding.id for finding in SPECS[name].findings if finding.past}
     for event in events:
-        assert "unknown" not in f"{event.summary} {event.harm}", event.summary
+        assert "unknown" not in f"{event.summary} {event.harm} {event.relief}", event.summary
         assert 0 < len(event.harm) <= MAX_HARM, event.harm
+
+
+def diagnose_conntrack(now: Sequence[str], before: Sequence[str]) -> HostReport:
+    """Diagnose a nearly empty table whose counters are all 0. Each visit read only the named counters."""
+
+    def table(counters: Sequence[str]) -> dict[str, object]:
+        zeros = dict.fromkeys(counters, 0)
+        counted = {"entries": 20, "entries_before": 20, "value": zeros, "delta": zeros, "rate": zeros}
+        return {"kernel_tables": {"conntrack": {"1": counted}}}
+
+    file, case = next(one for one in read_cases("conntrack").items() if one[0].stem == "was-full-between-visits")
+    case = case.model_copy(update={"facts": {**case.facts, **table(now)}, "previous_facts": table(before)})
+    return diagnose_case(case, file, load_shipped()["conntrack"], PROBES)
+
+
+def test_a_kernel_without_the_counters_is_judged_for_the_present_only() -> None:
+    report = diagnose_conntrack(now=(), before=())
+    assert (report.status, report.undecided) == (Status.OK, ())
+    assert "conntrack-full" in report.healthy
+    assert report.inapplicable["conntrack-full"] == "between checks: this kernel has no conntrack drop counters"
+
+
+def test_a_counter_is_missing_evidence_only_if_this_visit_lacks_it() -> None:
+    some, every = ("drop", "early_drop"), ("drop", "early_drop", "insert_failed")
+    assert diagnose_conntrack(now=every, before=some).undecided == ()
+    report = diagnose_conntrack(now=some, before=every)
+    assert (report.status, [part.id for part in report.undecided]) == (Status.UNKNOWN, ["conntrack-full"])
+    assert "conntrack-full" not in report.healthy

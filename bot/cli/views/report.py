@@ -290,14 +290,18 @@ def _healthy_line(answer: Report, host: HostReport, *, whole: bool) -> Iterator[
         names = f": {format_first_names(host.healthy, MAX_NAMES)}" if len(host.healthy) <= MAX_NAMES else ""
         if whole and not names:
             names = f": all of {format_first_names(order.playbooks_without_findings(answer, host), 100)}"
-        rest = "" if whole or not host.not_applicable else f", {len(host.not_applicable)} do not apply"
+        skipped = {*host.not_applicable} - {*host.healthy}
+        rest = "" if whole or not skipped else f", {len(skipped)} do not apply"
         yield indent_lines(Text(f"✔ {format_count(len(host.healthy), 'check')} passed{names}{rest}", style="dim"))
     if whole:
         yield from _not_applicable_line([host])
 
 
 def _not_applicable_line(hosts: Sequence[HostReport]) -> Iterator[RenderableType]:
-    names = list(dict.fromkeys(name for host in hosts for name in host.not_applicable))
+    listed = (
+        f"{name} (between checks)" if name in host.healthy else name for host in hosts for name in host.not_applicable
+    )
+    names = list(dict.fromkeys(listed))
     if names:
         said = f"· {format_count(len(names), 'check')} not applicable here: {format_first_names(names, 100)}"
         yield indent_lines(Text(said, style="dim"))

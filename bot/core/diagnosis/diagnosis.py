@@ -12,7 +12,7 @@ from bot.core.diagnosis.checks import CheckedItem, CheckOutcome, PlainFacts
 from bot.core.diagnosis.kept_visit import KeptVisit
 from bot.core.diagnosis.kernel_settings import comparable_settings, pack_config
 from bot.core.diagnosis.measures import take_measure
-from bot.core.diagnosis.past import compare_visits
+from bot.core.diagnosis.past import PastGap, compare_visits
 from bot.core.diagnosis.run_index import RunIndex, index_visits
 from bot.core.lean_model import share_equal
 from bot.core.playbook.params import bind_parameters
@@ -71,12 +71,15 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
     coverage = tuple(_explain_coverage(probe, snapshot) for probe in required_by_playbooks(chosen))
     states = list(results.findings)
     if past:
-        results.add_events(past.find_events(chosen, params))
+        between = list(past.find_events(chosen, params))
+        results.add_events(one for one in between if isinstance(one, Finding))
+        results.add_gaps(one for one in between if isinstance(one, PastGap))
     linked = _link_root_causes(results.findings, chosen)
     earlier_events = past.select_earlier_events(linked) if past else ()
     ordered = sort_findings([_demote(one) if one.fingerprint in earlier_events else one for one in linked])
     looks_back = any(check.past or check.age for playbook in chosen for check in playbook.checks)
     failed = {finding.id for finding in ordered if finding.severity is not Severity.INFO}
+    inapplicable = results.absent | results.present_only
     return HostReport(
         host=snapshot.host,
         status=overall_status(ordered, results.undecided, coverage, chosen),
@@ -84,8 +87,8 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
         coverage=coverage,
         undecided=tuple(results.undecided),
         healthy=tuple(check for check in results.healthy if check not in failed),
-        not_applicable=tuple(results.absent),
-        inapplicable=results.absent,
+        not_applicable=tuple(inapplicable),
+        inapplicable=inapplicable,
         idle=_find_idle_playbooks(chosen, results.absent),
         measures=tuple(measures),
         unkept=unkept,
@@ -130,11 +133,13 @@ def add_cross_host_findings(
     own = [finding for finding in report.findings if finding.fingerprint not in states]  # a state replaces its event
     ordered = sort_findings(_link_root_causes([*own, *results.findings], chosen))
     failed = {finding.id for finding in own if finding.severity is not Severity.INFO}
+    failed |= {part.id for part in report.undecided}
     alone = index.is_alone(here)
     # Diagnosing the whole group would not resolve these.
     unread = {qualify_reason(part.probe, part.reason) for part in report.coverage if part.reason}
     groups = ",".join(sorted(here.groups)) if alone else ""
     inapplicable = {**report.inapplicable, **results.absent}
+    skipped = {name: why for name, why in inapplicable.items() if name not in report.healthy}
     undecided = (
         *report.undecided,
         *(part.model_copy(update={"ask": "" if part.reason in unread else groups}) for part in results.undecided),
@@ -148,7 +153,7 @@ def add_cross_host_findings(
             "earlier_events": tuple(event for event in report.earlier_events if event not in states),
             "not_applicable": share_equal((*report.not_applicable, *results.absent)),
             "inapplicable": share_equal(inapplicable),
-            "idle": share_equal(_find_idle_playbooks(chosen, inapplicable)),
+            "idle": share_equal(_find_idle_playbooks(chosen, skipped)),
         }
     )
 
@@ -182,6 +187,8 @@ class _EvaluatedChecks:
     undecided: list[UndecidedFinding] = field(default_factory=list)
     healthy: list[str] = field(default_factory=list)
     absent: dict[str, str] = field(default_factory=dict)
+    present_only: dict[str, str] = field(default_factory=dict)
+    """Healthy checks that cannot look back on this host, and why. They stay healthy, so that their faults resolve."""
 
     def add(self, playbook: Playbook, check: FindingCheck, judgement: CheckOutcome) -> None:
         if not (judgement.found or judgement.unknown or judgement.absent):
@@ -202,6 +209,19 @@ class _EvaluatedChecks:
                 found[event.fingerprint] = event
                 self.absent.pop(event.id, None)
         self.findings = list(found.values())
+
+    def add_gaps(self, gaps: Iterable[PastGap]) -> None:
+        """Record what is missing to rule out an event, for checks that have no other result."""
+        for gap in gaps:
+            check = gap.check
+            if check.id in {*self.absent, *(one.id for one in self.findings), *(one.id for one in self.undecided)}:
+                continue
+            reason = f"between checks: {gap.reason.reason}"
+            if gap.reason.applies:
+                self.undecided.extend(_list_undecided(check, gap.playbook, CheckOutcome(unknown=[reason], clear=True)))
+                self.healthy = [name for name in self.healthy if name != check.id]
+            else:
+                self.present_only[check.id] = sanitize_text(reason, 300)
 
 
 def measure_evidence(

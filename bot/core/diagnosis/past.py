@@ -43,10 +43,20 @@ class PastFacts:
 
 
 @dataclass(frozen=True, slots=True)
+class PastGap:
+    """Evidence that this visit lacks, so that a check cannot rule out an event since the previous visit."""
+
+    playbook: Playbook
+    check: FindingCheck
+    reason: Unknown
+
+
+@dataclass(frozen=True, slots=True)
 class HostPast:
     """The time that a visit covers. `fixes` has the shorter periods since each fix that was verified within it."""
 
     now: VisitTotals
+    present: PlainFacts
     whole: PastFacts
     fixes: Sequence[PastFacts]
 
@@ -54,15 +64,21 @@ class HostPast:
     def previous(self) -> PreviousVisit | None:
         return _date_visit(self.now, self.whole.earlier) if self.whole.earlier else None
 
-    def find_events(self, playbooks: Sequence[Playbook], params: Mapping[str, Any]) -> Iterator[Finding]:
+    def find_events(self, playbooks: Sequence[Playbook], params: Mapping[str, Any]) -> Iterator[Finding | PastGap]:
+        """Yield events and gaps. A first visit has no gaps, because it claims nothing about the time before it."""
         for playbook in playbooks:
             checks = [(check, check.past) for check in playbook.checks if check.past]
             for check, rule in checks:
+                bound = bind_parameters(playbook, params)
+                present = self.present.expected_by(playbook).world(bound)
                 periods = [self.whole, *(fix for fix in self.fixes if _is_related(fix, check, playbooks))]
                 for past in periods:
-                    world = past.seen.expected_by(playbook).world(bind_parameters(playbook, params))
-                    for row in _evaluate_past(check, rule, world, since_boot=past.earlier is None):
-                        if past is _choose_period(periods, row.scope):
+                    world = past.seen.expected_by(playbook).world(bound)
+                    for row in _evaluate_past(check, rule, world, present, since_boot=past.earlier is None):
+                        if isinstance(row, Unknown):
+                            if past is self.whole and past.earlier:
+                                yield PastGap(playbook, check, row)
+                        elif past is _choose_period(periods, row.scope):
                             yield _make_event(row, rule, past)
 
     def select_earlier_events(self, findings: Sequence[Finding]) -> tuple[str, ...]:
@@ -121,7 +137,7 @@ def compare_visits(
 
     earlier = choose_earlier(now, kept, names)
     fixes = [one for one in kept if one.fixed and precedes(one, now) and (earlier is None or precedes(earlier, one))]
-    return HostPast(now, restate(earlier), [restate(one) for one in sorted(fixes, key=lambda one: one.uptime)])
+    return HostPast(now, seen, restate(earlier), [restate(one) for one in sorted(fixes, key=lambda one: one.uptime)])
 
 
 def _is_related(fix: PastFacts, check: FindingCheck, playbooks: Sequence[Playbook]) -> bool:
@@ -139,25 +155,45 @@ def _choose_period(periods: Sequence[PastFacts], scope: Mapping[str, Any]) -> Pa
 
 
 def _evaluate_past(
-    check: FindingCheck, rule: PastRule, world: VariableValues, *, since_boot: bool
-) -> Iterator[CheckedItem]:
-    """Yield the items whose count is large enough. Missing evidence was already reported for the present."""
+    check: FindingCheck, rule: PastRule, world: VariableValues, present: VariableValues, *, since_boot: bool
+) -> Iterator[CheckedItem | Unknown]:
+    """Yield the items whose count is large enough, and the evidence that is missing to decide others."""
     least = rule.least * (SINCE_BOOT_FACTOR if since_boot else 1)
+    uncounted = False
     for item in bind_items(check, world):
         if isinstance(item, Unknown):
             continue
         count = rule.count.value(item)
-        if not isinstance(count, int | float) or count < least:
+        uncounted |= isinstance(count, Unknown)
+        if isinstance(count, int | float) and count >= least and (row := _judge_count(check, rule, item, count)):
+            yield row
+    # An increase is also unknown if only the earlier total is missing, which the next visit has.
+    if uncounted:
+        yield from _list_missing_counters(check, rule, present)
+
+
+def _judge_count(
+    check: FindingCheck, rule: PastRule, item: VariableValues, count: float
+) -> CheckedItem | Unknown | None:
+    """The item if its count is an event, None if it is not, or the evidence that is missing to decide."""
+    traffic = rule.of.value(item) if rule.of else 0
+    if not isinstance(traffic, Unknown) and (not isinstance(traffic, int | float) or count < rule.share * traffic):
+        return None
+    here = item.bind({COUNT: int(count)})
+    truths = [condition.truth(here) for condition in (check.where, rule.when) if condition]
+    if any(truth is False for truth in truths):
+        return None
+    scope = {key: expression.value(here) for key, expression in check.scope.items()}
+    missing = next((value for value in (traffic, *truths, *scope.values()) if isinstance(value, Unknown)), None)
+    return missing or CheckedItem(check, here, truth=True, place=scope)
+
+
+def _list_missing_counters(check: FindingCheck, rule: PastRule, present: VariableValues) -> Iterator[Unknown]:
+    for item in bind_items(check, present):
+        if isinstance(item, Unknown) or (check.where and check.where.truth(item) is False):
             continue
-        traffic = rule.of.value(item) if rule.of else 0
-        if not isinstance(traffic, int | float) or count < rule.share * traffic:
-            continue
-        here = item.bind({COUNT: int(count)})
-        if any(condition.truth(here) is not True for condition in (check.where, rule.when) if condition):
-            continue
-        scope = {key: expression.value(here) for key, expression in check.scope.items()}
-        if not any(isinstance(value, Unknown) for value in scope.values()):
-            yield CheckedItem(check, here, truth=True, place=scope)
+        if isinstance(count := rule.count.value(item), Unknown):
+            yield count
 
 
 def _make_event(row: CheckedItem, rule: PastRule, past: PastFacts) -> Finding:

@@ -208,7 +208,8 @@ class HostReport(FrozenModel):
     """The result for one host.
 
     `healthy` lists the checks that had their evidence and found nothing. `not_applicable` lists those that do not apply
-    to this host, for example because its kernel lacks the counter.
+    to this host, for example because its kernel lacks the counter. A check is in both if it could judge the present,
+    but has no counter for the time since the previous visit.
     """
 
     host: str
