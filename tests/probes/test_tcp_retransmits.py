@@ -25,7 +25,7 @@ def test_the_size_of_a_full_packet_is_known(peer: str, more: str, size: str) -> 
     text = HEAD.format(peer=peer, more=more)
     argv = ["awk", "-v", "id=1", "-v", "shown=9", _FOUND]
     row = subprocess.run(argv, input=text, capture_output=True, text=True, check=True).stdout.split()
-    assert (row[0], row[5], row[6], row[7], row[-2]) == ("row", peer, "5", "9", size)
+    assert (row[0], row[5], row[6], row[7], row[9]) == ("row", peer, "5", "9", size)
 
 
 AWKS = {name: argv for name, *argv in (["mawk"] * 2, ["gawk"] * 2, ["busybox", "busybox", "awk"]) if shutil.which(name)}

@@ -16,7 +16,7 @@ readings:
       echo 4026532414 2001:db8::9 1500 2
 facts:
   more: 7
-  connections.0: {netns: "4026532414", netns_label: "net:[4026532414]", state: ESTAB, local: "10.0.0.2:40000", peer: "10.0.0.9:5432", peer_address: 10.0.0.9, send_q: 4000, tries: 5, resent: 6, mss: 1448, pmtu: 1500, sacked: 1}
+  connections.0: {netns: "4026532414", netns_label: "net:[4026532414]", state: ESTAB, local: "10.0.0.2:40000", peer: "10.0.0.9:5432", peer_address: 10.0.0.9, send_q: 4000, tries: 5, resent: 6, mss: 1448, pmtu: 1500, sacked: 1, large_acknowledged: false, peer_internal: true}
   connections.1.peer_address: "2001:db8::9"
   connections.2.state: SYN-SENT
   paths.0: {netns: "4026532414", netns_label: "net:[4026532414]", address: 10.0.0.9, size: 1500, answered: {small: true, large: false}}
