@@ -13,7 +13,13 @@ from bot.probes._text import parse_number
 REMOVE_NAMES = read_script(__name__, "_sockets.remove_names.awk")
 """The beginning of an awk program for `ss -e` or `ss -ep`. After it, no process or cgroup name can imitate a field."""
 
-GROUP_SOCKETS = REMOVE_NAMES + read_script(__name__, "_sockets.group.awk")
+TCP_STATE = read_script(__name__, "_sockets.tcp_state.awk")
+"""The awk function `tcp_state(word)`, which returns a row's state without the TCP-MD5 keys that `ss -i` prints."""
+
+REMOVE_KEYS = TCP_STATE + read_script(__name__, "_sockets.remove_keys.awk")
+"""The beginning of an awk program for `ss -i` without `-H`. After it, each row begins with a TCP state."""
+
+GROUP_SOCKETS = REMOVE_KEYS + REMOVE_NAMES + read_script(__name__, "_sockets.group.awk")
 """An awk program for the output of `ss -tanoie`. It prints a `group` line for each :class:`SocketGroup`."""
 
 

@@ -11,11 +11,11 @@ echo_of() { # namespace, address, size of the packet with its headers
 set -- $PLAN
 while [ $# -ge 2 ]; do
   enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=
-  rows=$($enter ss -HOtino state connected 2>/dev/null || $enter ss -tino state connected) || {
+  rows=$($enter ss -tino state connected) || {
     barred "$1" "$2" || exit 1
     rows=
   }
-  rows=$(printf '%s\n' "$rows" | grep -v '^State' | awk -v id="$1" -v shown="$MAX_SHOWN" "$PARSE_SOCKETS")
+  rows=$(printf '%s\n' "$rows" | awk -v id="$1" -v shown="$MAX_SHOWN" "$PARSE_SOCKETS")
   printf '%s\n' "$rows"
   # established, with at least three retransmissions and more than one segment queued
   for path in $(printf '%s\n' "$rows" | awk '

@@ -13,6 +13,7 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Sampling, Scope
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes
+from bot.probes._sockets import REMOVE_KEYS
 from bot.probes._text import (
     BARRED,
     InNamespace,
@@ -82,12 +83,12 @@ class TcpRetransmitsFacts(PartialFacts):
     """Peers that are not acknowledging full-sized segments. At most three per namespace are pinged."""
 
 
-_FOUND = read_script(__name__, "tcp_retransmits.parse_sockets.awk")
+_FOUND = REMOVE_KEYS + read_script(__name__, "tcp_retransmits.parse_sockets.awk")
 
 GATHER = Gather((), awk=read_script(__name__, "tcp_retransmits.gather.awk"))
 
 SCRIPT = (
-    require_tools("ss", "grep", "awk")
+    require_tools("ss", "awk")
     + BARRED
     + read_script(__name__, "tcp_retransmits.find_connections.sh", MAX_SHOWN=SHOWN, PARSE_SOCKETS=_FOUND)
 )

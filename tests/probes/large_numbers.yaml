@@ -66,6 +66,7 @@
 - {program: 'units_above(pids) }', vars: {pids: <N>}, input: "", output: ""}
 - program: function transfer(
   input: |
+    State Recv-Q Send-Q
     ESTAB 0 <N> [fd00::1]:5000 [fd00::2]:80 ino:<N>
      wscale:7,7 rtt:50/1 bytes_acked:<N> lastsnd:4 rwnd_limited:<N>ms(90.0%) snd_wnd:4096 minrtt:49
   output: transfer peer 0 fd00::2 80 fd00::1 5000 <N> 4096 50.0 1 0
@@ -171,7 +172,7 @@
   rounded: true
 - program: 'print "row", id'
   vars: {id: <N>, shown: 9}
-  input: "ESTAB 0 <N> a:1 b:2 timer:(on,1sec,3)\n mss:1448 pmtu:1500 bytes_sent:<N> retrans:1/<N>"
+  input: "State Recv-Q Send-Q\nESTAB 0 <N> a:1 b:2 timer:(on,1sec,3)\n mss:1448 pmtu:1500 bytes_sent:<N> retrans:1/<N>"
   output: row <N> ESTAB <N> a:1 b:2 3 <N> 1448 1500 0 0
 - {program: 'print peer ","', input: "row <N> ESTAB <N> a:1 b:2 3 <N> 1448 1500 0 0", output: "b,1500"}
 - program: function tracked_flows_row

@@ -22,7 +22,7 @@ ROWS = {
 
 @pytest.mark.parametrize(("peer", "more", "size"), ROWS.values(), ids=ROWS.keys())
 def test_the_size_of_a_full_packet_is_known(peer: str, more: str, size: str) -> None:
-    text = HEAD.format(peer=peer, more=more)
+    text = "State Recv-Q Send-Q\n" + HEAD.format(peer=peer, more=more)
     argv = ["awk", "-v", "id=1", "-v", "shown=9", _FOUND]
     row = subprocess.run(argv, input=text, capture_output=True, text=True, check=True).stdout.split()
     assert (row[0], row[5], row[6], row[7], row[9]) == ("row", peer, "5", "9", size)

@@ -85,7 +85,8 @@ function list_tcp(command, only,   inode, word, rows, address, closing) { # ss o
   while ((command | getline) > 0) {
     if (/^[ \t]/) { if (word == "CLOSE-WAIT") age[inode] = value_of(" lastack:"); continue }
     if ((inode = value_of(" ino:")) == "") continue
-    word = only ? only : $1; rows += word != "SYN-RECV"
+    if ((word = only ? only : tcp_state($1)) == "") continue
+    rows += word != "SYN-RECV"
     if (word == "LISTEN") listener[inode] = state[inode] = "listen"
     else if (word != "CLOSE-WAIT") state[inode] = state_name(word)
     else {
