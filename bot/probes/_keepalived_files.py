@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from typing import NamedTuple
 
@@ -13,6 +14,13 @@ MAX_DEPTH = 12
 MAX_LINES = 50_000
 _LINE_LENGTH = 100
 """A longer line counts as several, because a file with one huge line can be included many times."""
+_LINE_WORDS = 8
+"""So does a line with more words, because each word is an object in memory."""
+_MAX_EXPANDED_LENGTH = 1024
+MAX_SERVERS = 100_000
+"""Groups multiply the real servers of a block by the addresses of the group."""
+UNRESOLVED = "unresolved"
+"""The statement that stands for lines that were not understood or not read."""
 MAX_FILES = 1_000
 """Maximum number of files, and of lines that include files. Each such line is compared with every file name."""
 _VARIABLE = re.compile(r"\$\{?([A-Za-z_][A-Za-z0-9_]{0,63})\}?")
@@ -46,12 +54,20 @@ class Statement(NamedTuple):
     line: int
 
 
-def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str) -> Iterator[Statement]:
+@dataclass(slots=True)
+class Budget:
+    """How much may still be parsed. All daemons of a host share one, because any user can start more of them."""
+
+    lines: int = MAX_LINES
+    servers: int = MAX_SERVERS
+
+
+def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str, budget: Budget) -> Iterator[Statement]:
     """Return the statements, with includes and variables expanded. Raises ParseError if there are too many files."""
     if len(files) > MAX_FILES:
         raise ParseError(f"{len(files)} configuration files, more than the limit of {MAX_FILES}")
     variables: dict[str, str] = {}
-    left, includes = MAX_LINES, MAX_FILES
+    includes = MAX_FILES
     names = sorted(files, reverse=True)
     split: dict[str, list[tuple[int, str]]] = {}
 
@@ -64,14 +80,19 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str) -
     while stack:
         path, lines = stack[-1]
         number, line = next(lines, (0, None))
-        left -= 1 + len(line or "") // _LINE_LENGTH
-        if line is None or left < 0:
+        budget.lines -= 1 + len(line or "") // _LINE_LENGTH
+        if budget.lines < 0:
+            yield Statement([UNRESOLVED], path, number)
+            return
+        if line is None:
             stack.pop()
             continue
         if defined := _DEFINED.fullmatch(line):
             variables[defined[1]] = defined[2].strip()
             continue
-        words = _VARIABLE.sub(lambda m: variables.get(m[1], ""), line).split()
+        expanded = _expand_variables(line, variables)
+        words = expanded.split()
+        budget.lines -= max(0, len(expanded) - len(line)) // _LINE_LENGTH + len(words) // _LINE_WORDS
         if words and words[0].startswith("@"):
             words = words[1:]  # `@ID`: a line for one configuration id only
         if not words:
@@ -86,6 +107,14 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str) -
             stack += [opened(name) for name in names if name not in under and fnmatchcase(name, pattern)]
             continue
         yield Statement(words, path, number)
+
+
+def _expand_variables(line: str, variables: Mapping[str, str]) -> str:
+    """Return the line with the values of its variables, or `UNRESOLVED` if that would be too long."""
+    growth = sum(len(variables.get(use[1], "")) - len(use[0]) for use in _VARIABLE.finditer(line))
+    if len(line) + growth > _MAX_EXPANDED_LENGTH:
+        return UNRESOLVED
+    return _VARIABLE.sub(lambda use: variables.get(use[1], ""), line)
 
 
 def _split_at_braces(lines: Iterable[tuple[int, str]]) -> list[tuple[int, str]]:

@@ -1,6 +1,7 @@
 """The `ipvs` probe finds the lines of keepalived's configuration that define a real server, and leaks no secrets."""
 
 import subprocess
+import tracemalloc
 from pathlib import Path
 
 import pytest
@@ -11,6 +12,7 @@ from bot.probes._unprivileged import UNPRIVILEGED
 from bot.probes.ipvs import IpvsFacts, parse
 from bot.probes.ipvs.keepalived import FILTER
 from bot.probes.ipvs.script import _READ_OWNERS
+from bot.probes.netns import Namespace, NetnsFacts
 
 TABLE = """\
 4026531840 1 41
@@ -127,3 +129,41 @@ def test_an_ipv6_range_in_a_group_is_hexadecimal(tmp_path: Path, span: str, plac
 def test_a_reversed_range_ends_the_parsing_of_its_service(tmp_path: Path) -> None:
     main = "virtual_server_group web {\n10.9.0.9-1 80\n}\n" + service(head="group web")
     assert not read(tmp_path, main).tables["4026531840"].keepalived_config_complete
+
+
+def parse_with_tenants(configuration: str, daemons: int) -> IpvsFacts:
+    """Parse a reading in which daemons in another namespace have this configuration, and precede the host's own."""
+    rows = (TABLE % "Masq").split("\n\n")[1]
+    table = f"4026532000 7 1\n4026531840 1 41\n\n{rows.replace('/proc/1/', '/proc/7/')}\n{rows}\n\n"
+    files = {f"7 {100 + number}": configuration for number in range(daemons)} | {"1 9": service()}
+    first = table
+    for owner, text in files.items():
+        first += f"file {owner} /main.conf\n"
+        first += "".join(f"line {owner} {number} {line}\n" for number, line in enumerate(text.splitlines(), 1))
+    host = Namespace.model_construct(label="host", host=True)
+    seen = {"netns": NetnsFacts.model_construct(namespaces={"4026531840": host})}
+    return parse([Reading(text=first, uptime=1.0), Reading(text=table, uptime=2.0)], seen)
+
+
+@pytest.mark.parametrize("uses", [4, 90], ids=["many lines", "long lines"])
+def test_variables_cannot_exhaust_the_memory(uses: int) -> None:
+    configuration = f"$A={'1. ' * 66}\n" + f"real_server {'$A' * uses}\n" * (20_000 // uses)
+    tracemalloc.start()
+    try:
+        facts = parse_with_tenants(configuration, daemons=1)
+        _, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+    assert peak < 40_000_000
+    assert not facts.tables["4026532000"].keepalived_config_complete
+
+
+@pytest.mark.parametrize(
+    "configuration",
+    ["protocol TCP\n" * 19_000, "virtual_server_group G {\nfd00::1-9000 80\n}\n" + service(head="group G")],
+    ids=["lines", "real servers"],
+)
+def test_daemons_share_one_budget_and_the_hosts_is_read_first(configuration: str) -> None:
+    tables = parse_with_tenants(configuration, daemons=3).tables
+    assert not tables["4026532000"].keepalived_config_complete
+    assert tables["4026531840"].keepalived_config_complete

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from bot.core.visit.probe import Reading
-from bot.probes.keepalived import parse
+from bot.probes.keepalived import KeepalivedFacts, parse
 from bot.probes.keepalived.config import parse_routers
 from bot.probes.keepalived.reading import parse_realtime_priority, parse_scheduling_policy
 
@@ -122,14 +122,19 @@ def test_scheduling_is_read_from_fields_40_and_41(tail: str, priority: int, poli
     assert (parse_realtime_priority(fields), parse_scheduling_policy(fields)) == (priority, policy)
 
 
-def test_imitations_with_many_instances_are_cut_and_do_not_displace_roots_daemon() -> None:
+def parse_with_imitations(configuration: str) -> KeepalivedFacts:
+    """Parse a reading with root's daemon, and three processes of a user that have this configuration."""
     imitations = (11, 12, 13)
     processes = "".join(f"{stat(pid, 'keepalived', 1)}/proc/{pid}/status:Uid: 1000\n" for pid in imitations)
     links = "".join(f"{pid} 4026531840\n" for pid in imitations)
-    files = "".join(f"-- file {pid} /tmp/k.conf\n" + "vrrp_instance a {}\n" * 600 for pid in imitations)
+    files = "".join(f"-- file {pid} /tmp/k.conf\n{configuration}" for pid in imitations)
     text = reading(1).replace("-- net", f"{processes}-- net").replace("-- addresses", f"{links}-- addresses")
     text = text.replace("-- file", f"{files}-- file")
-    facts = parse([Reading(text=text, uptime=10.0), Reading(text=text, uptime=11.0)], {})
+    return parse([Reading(text=text, uptime=10.0), Reading(text=text, uptime=11.0)], {})
+
+
+def test_imitations_with_many_instances_are_cut_and_do_not_displace_roots_daemon() -> None:
+    facts = parse_with_imitations("vrrp_instance a {}\n" * 600)
     assert Counter(instance.pid for instance in facts.instances) == {11: 255, 12: 255, 13: 1, 20: 1}
     assert facts.unseen[-1] == "only 1 of the 600 VRRP instances of keepalived[13] were read"
 
@@ -137,3 +142,15 @@ def test_imitations_with_many_instances_are_cut_and_do_not_displace_roots_daemon
 def test_a_huge_line_uses_up_the_line_limit_when_it_is_included_repeatedly() -> None:
     files = {"/main": "include /huge\n" * 900, "/huge": "vrrp_instance a {}\n" + "x" * 100_000}
     assert len(parse_routers(files, "/main")) <= 50
+
+
+def test_a_line_that_variables_make_huge_is_skipped() -> None:
+    text = f"$A={'a' * 200}\nvrrp_instance VI {{\ntrack_script {{\n{'$A' * 100}\nkept\n}}\n}}"
+    (router,) = parse_routers({"main": text}, "main")
+    assert router.tracked == ["kept"]
+
+
+def test_daemons_share_the_line_limit_and_roots_is_read_first() -> None:
+    facts = parse_with_imitations("priority 1\n" * 30_000 + "vrrp_instance a {}\n")
+    assert [instance.pid for instance in facts.instances] == [11, 20]
+    assert facts.unseen == [f"the configuration of keepalived[{pid}] was only partly read" for pid in (12, 13)]

@@ -9,6 +9,7 @@ import pytest
 
 from bot.core.visit.probe import ParseError, Reading
 from bot.probes import _text, qdisc, socket_fds
+from bot.probes._keepalived_files import Budget
 from bot.probes.ipvs import tables
 from bot.probes.ipvs.index import ServerGroup
 from bot.probes.ipvs.keepalived import parse_config
@@ -127,5 +128,5 @@ def test_a_port_disagrees_unless_most_real_servers_use_it(same: int, weighted: i
 def test_a_virtual_server_group_expands_to_its_services(member: str, port: str, services: dict[str, int]) -> None:
     text = f"virtual_server_group G {{ {member} }}\n"
     text += f"virtual_server group G {{\nprotocol TCP\nreal_server 10.0.2.2 {port}\n}}"
-    config = parse_config(9, {"main": list(enumerate(text.splitlines(), 1))})
+    config = parse_config(9, {"main": list(enumerate(text.splitlines(), 1))}, Budget())
     assert {service: found[0].port for (service, _), found in config.servers.items()} == services

@@ -227,7 +227,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> IpvsFacts:
     barred = [last.ids[int(pid)] for _, pids in texts for pid in pids if int(pid) in last.ids]
     names = label_namespaces(seen)
     labels = {pid: names[inode] for pid, inode in last.ids.items()}
-    index = ReadingsIndex.of(looks)
+    index = ReadingsIndex.of(looks, labels)
     real_servers = [_build_real_server(key, looks, labels[key[0]], index) for key in last.servers]
     seconds = readings[-1].uptime - readings[0].uptime
     tables = {last.ids[pid]: _build_table(pid, looks, labels[pid], seconds, index) for pid in index.services}

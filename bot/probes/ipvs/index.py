@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from bot.core.visit.probe import ParseError
+from bot.probes._keepalived_files import Budget
 from bot.probes.ipvs.keepalived import LvsConfig, parse_config
 from bot.probes.ipvs.reading import IpvsReading
 
@@ -69,7 +70,8 @@ class ReadingsIndex:
     configs: Mapping[int, Sequence[LvsConfig]] = field(default_factory=dict)
 
     @staticmethod
-    def of(looks: Sequence[IpvsReading]) -> "ReadingsIndex":
+    def of(looks: Sequence[IpvsReading], labels: Mapping[int, str] | None = None) -> "ReadingsIndex":
+        """Build from the readings, and the labels of their namespaces by pid. Raises ParseError."""
         last = looks[-1]
         groups: dict[tuple[int, str], ServerGroup] = {(pid, one.name): ServerGroup() for pid, one in last.services}
         for (pid, service, _at), server in last.servers.items():
@@ -89,5 +91,12 @@ class ReadingsIndex:
             {pid: AddressSet.of(places) for look in looks for pid, places in look.excluded.items()},
             Counter(pid for pid, _one in last.services),
             Counter(key[0] for key in last.servers),
-            {table: [parse_config(*daemon) for daemon in found.items()] for table, found in looks[0].configs.items()},
+            _parse_configs(looks[0], labels or {}),
         )
+
+
+def _parse_configs(look: IpvsReading, labels: Mapping[int, str]) -> dict[int, list[LvsConfig]]:
+    """Parse the host's own configurations first, so that those in a user's namespace cannot use up their budget."""
+    budget = Budget()
+    tables = sorted(look.configs, key=lambda table: labels.get(table) != "host")
+    return {table: [parse_config(pid, files, budget) for pid, files in look.configs[table].items()] for table in tables}

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.scripts import read_script
-from bot.probes._keepalived_files import MAX_DEPTH, Statement, read_statements
+from bot.probes._keepalived_files import MAX_DEPTH, UNRESOLVED, Budget, Statement, read_statements
 from bot.probes.ipvs.tables import RealServerRow, SocketAddress
 
 FILTER = read_script(__name__, "filter_keepalived.awk")
@@ -15,8 +15,6 @@ FILTER = read_script(__name__, "filter_keepalived.awk")
 _CHECKER = re.compile(r"[A-Z]+_(CHECK|GET)|track_file")
 _IPV4_RANGE = re.compile(r"((?:\d{1,3}\.){3})(\d{1,3})-(?:\1)?(\d{1,3})")
 _IPV6_RANGE = re.compile(r"([0-9a-f:]*:)([0-9a-f]{1,4})-(?:\1)?([0-9a-f]{1,4})", re.IGNORECASE)
-_MAX_ENTRIES = 100_000
-"""Groups multiply the real servers of a block by the addresses of the group."""
 
 
 @dataclass(slots=True)
@@ -64,21 +62,21 @@ class LvsConfig:
         return next((one for one in entries if one.port == row.at.port or row.forward != "Masq"), None)
 
 
-def parse_config(pid: int, files: Mapping[str, Sequence[tuple[int, str]]]) -> LvsConfig:
+def parse_config(pid: int, files: Mapping[str, Sequence[tuple[int, str]]], budget: Budget) -> LvsConfig:
     """Parse the filtered files of one keepalived; the first is the main file. Raises ParseError."""
     main = next(iter(files))
-    root, complete = _build_tree(read_statements(files, main))
+    root, complete = _build_tree(read_statements(files, main, budget))
     config = LvsConfig(pid, sanitize_text(main, 200), complete=complete)
     for section in root.body:
         for line in section.find("lvs_timeouts"):
             config.timeouts_place = line.place
     groups = {group.argument(1): group for group in root.find("virtual_server_group")}
-    left = _MAX_ENTRIES
     for block in root.find("virtual_server"):
         try:
             for service, address, server in _list_servers(block, groups):
                 config.servers.setdefault((service, address), []).append(server)
-                if (left := left - 1) < 0:
+                budget.servers -= 1
+                if budget.servers < 0:
                     config.complete = False
                     return config
         except (KeyError, ValueError):
@@ -93,7 +91,7 @@ def _build_tree(statements: Iterable[Statement]) -> tuple[_Block, bool]:
         words = statement.words
         if words == ["}"] and len(stack) > 1:
             stack.pop()
-        elif words in (["}"], ["unresolved"]) or len(stack) > MAX_DEPTH:
+        elif words in (["}"], [UNRESOLVED]) or len(stack) > MAX_DEPTH:
             complete = False
         elif words[-1] == "{":
             stack.append(_Block(statement._replace(words=words[:-1] or ["block"])))
@@ -126,7 +124,7 @@ def _list_services(words: Sequence[str], protocol: str) -> Iterator[tuple[str, i
         return
     span = _IPV4_RANGE.fullmatch(target) or _IPV6_RANGE.fullmatch(target)
     first, last = map(ipaddress.ip_address, (span[1] + span[2], span[1] + span[3]) if span else (target, target))
-    if int(last) < int(first):  # it has no entries, so _MAX_ENTRIES would not limit the work
+    if int(last) < int(first):  # it has no entries, so the budget would not limit the work
         raise ValueError(f"the range {target} is reversed")
     for offset in range(int(last) - int(first) + 1):
         yield f"{SocketAddress(str(first + offset), int(number))}/{protocol}", int(number)

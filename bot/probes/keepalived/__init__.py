@@ -22,6 +22,7 @@ from bot.core.visit.probe import (
 )
 from bot.core.visit.units import ClockTicks, Seconds, Share
 from bot.probes._cgroup import parse_cgroup
+from bot.probes._keepalived_files import Budget
 from bot.probes._text import InNamespace, measure_seconds, parse_number, parse_start_time, require_evidence
 from bot.probes._unprivileged import split_not_read
 from bot.probes.keepalived.config import VirtualRouter, parse_routers
@@ -153,16 +154,18 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedFacts:
     if unread and not daemons:
         raise NoEvidence(next(iter(unread.values())))
     instances: dict[int, list[VrrpInstance]] = {}
-    left = MAX_INSTANCES
+    left, budget = MAX_INSTANCES, Budget()
     for pid in _sort_by_trust(daemons, first) or [0]:
         router_pid = _find_vrrp_process(pid, first, parents) if pid else 0
         try:
-            written = parse_routers(first.files.get(pid, {}), first.main.get(pid, ""))
+            written = parse_routers(first.files.get(pid, {}), first.main.get(pid, ""), budget)
         except ParseError as error:
             if len(daemons) <= 1:
                 raise
             unread[pid] = f"the configuration of keepalived[{pid}] cannot be parsed: {error}"
             continue
+        if budget.lines < 0:
+            unread[pid] = f"the configuration of keepalived[{pid}] was only partly read"
         kept = written[: min(left, MAX_DAEMON_INSTANCES)]
         left -= len(kept)
         if len(kept) < len(written):

@@ -5,7 +5,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from bot.probes._keepalived_files import MAX_DEPTH, MAX_FILES, MAX_LINES, read_statements
+from bot.probes._keepalived_files import MAX_DEPTH, MAX_FILES, MAX_LINES, UNRESOLVED, Budget, read_statements
 
 __all__ = ["MAX_DEPTH", "MAX_FILES", "MAX_LINES", "VirtualRouter", "parse_routers"]
 
@@ -40,15 +40,15 @@ class VirtualRouter:
         return 3 * self.interval + skew * (self.interval if self.version == 3 or self.ipv6 else 1.0)  # noqa: PLR2004 - VRRPv3
 
 
-def parse_routers(files: Mapping[str, str], main: str) -> list[VirtualRouter]:
+def parse_routers(files: Mapping[str, str], main: str, budget: Budget | None = None) -> list[VirtualRouter]:
     """Return the instances in `files`, which has the text by path. Raises ParseError if there are too many files."""
     numbered = {name: list(enumerate(text.splitlines(), 1)) for name, text in files.items()}
     found: list[VirtualRouter] = []
     version = 2
     path: list[list[str]] = []
     here: VirtualRouter | None = None
-    for line, _, _ in read_statements(numbered, main):
-        if line == ["{"]:
+    for line, _, _ in read_statements(numbered, main, budget or Budget()):
+        if line in (["{"], [UNRESOLVED]):
             continue
         if line == ["}"]:
             if path and (path.pop() or [""])[0] == "vrrp_instance":
