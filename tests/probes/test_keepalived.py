@@ -154,3 +154,13 @@ def test_daemons_share_the_line_limit_and_roots_is_read_first() -> None:
     facts = parse_with_imitations("priority 1\n" * 30_000 + "vrrp_instance a {}\n")
     assert [instance.pid for instance in facts.instances] == [11, 20]
     assert facts.unseen == [f"the configuration of keepalived[{pid}] was only partly read" for pid in (12, 13)]
+
+
+@pytest.mark.parametrize(
+    ("block", "fact"), [("virtual_ipaddress", "addresses"), ("unicast_peer", "peers"), ("track_script", "tracked")]
+)
+def test_a_long_list_in_an_instance_is_cut_and_reported(block: str, fact: str) -> None:
+    entries = "".join(f"fd00::{number}\n" for number in range(1, 1000))
+    facts = parse_with_imitations(f"vrrp_instance a {{\n{block} {{\n{entries}}}\n}}\n")
+    assert getattr(facts.instances[0], fact) == entries.split()[:256]
+    assert facts.unseen[0] == "the configuration of keepalived[11] was only partly read"

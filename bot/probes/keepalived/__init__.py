@@ -63,7 +63,7 @@ class VrrpRouter(InNamespace):
     master_down: Seconds[float]
     """Seconds without an advert after which a backup takes over: three intervals plus the skew time of its priority."""
     addresses: list[str]
-    """Virtual addresses, without prefix length."""
+    """Virtual addresses, without prefix length; at most 256."""
     networks: list[str]
     """Networks of the interface's own addresses. Routers can only conflict if they share one."""
     multicast_group: str = "224.0.0.18"
@@ -164,7 +164,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedFacts:
                 raise
             unread[pid] = f"the configuration of keepalived[{pid}] cannot be parsed: {error}"
             continue
-        if budget.lines < 0:
+        if budget.lines < 0 or any(router.cut for router in written):
             unread[pid] = f"the configuration of keepalived[{pid}] was only partly read"
         kept = written[: min(left, MAX_DAEMON_INSTANCES)]
         left -= len(kept)

@@ -9,6 +9,8 @@ from bot.probes._keepalived_files import MAX_DEPTH, MAX_FILES, MAX_LINES, UNRESO
 
 __all__ = ["MAX_DEPTH", "MAX_FILES", "MAX_LINES", "VirtualRouter", "parse_routers"]
 
+MAX_LIST_ENTRIES = 256
+"""Limit on the virtual addresses of one instance, on its peers, and on what it tracks."""
 _VIPS = frozenset({"virtual_ipaddress", "virtual_ipaddress_excluded"})
 _TRACKS = frozenset({"track_script", "track_process", "track_interface", "track_file", "track_bfd"})
 
@@ -28,6 +30,8 @@ class VirtualRouter:
     peers: list[str] = field(default_factory=list)
     tracked: list[str] = field(default_factory=list)
     vmac: str = ""
+    cut: bool = False
+    """Whether one of its lists had more than `MAX_LIST_ENTRIES` entries."""
 
     @property
     def ipv6(self) -> bool:
@@ -71,11 +75,11 @@ def parse_routers(files: Mapping[str, str], main: str, budget: Budget | None = N
 def _apply_setting(router: VirtualRouter, block: str, words: Sequence[str]) -> None:
     key, rest = words[0], words[1:]
     if block in _VIPS:
-        router.addresses += _parse_address(key)
+        _extend_list(router, router.addresses, _parse_address(key))
     elif block == "unicast_peer":
-        router.peers += _parse_address(key)
+        _extend_list(router, router.peers, _parse_address(key))
     elif block in _TRACKS:
-        router.tracked.append(key)
+        _extend_list(router, router.tracked, [key])
     elif block == "vrrp_instance":
         match key:
             case "interface" if rest:
@@ -92,6 +96,13 @@ def _apply_setting(router: VirtualRouter, block: str, words: Sequence[str]) -> N
                 router.vmac = rest[0]
             case "nopreempt":
                 router.preempt = False
+
+
+def _extend_list(router: VirtualRouter, entries: list[str], more: Sequence[str]) -> None:
+    if len(entries) + len(more) > MAX_LIST_ENTRIES:
+        router.cut = True
+    else:
+        entries.extend(more)
 
 
 def _parse_address(word: str) -> list[str]:
