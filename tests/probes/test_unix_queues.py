@@ -8,6 +8,7 @@ import pytest
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
+from tests.probes.forger import visit
 from tests.probes.test_live import AWAY, NONCE, pytestmark  # noqa: F401 - skips these tests, too
 
 HOST = r"""
@@ -41,3 +42,19 @@ def test_a_full_queue_is_found_among_sockets_with_control_characters_in_their_na
 
     listeners = parse_output(done.stdout, probes, nonce=NONCE, root=True)["unix_queues"][-1].listeners
     assert [(one.peak, one.limit) for one in listeners] == [(5, 4)]
+
+
+LOWERED_BACKLOG = """
+server, *clients = (socket.socket(socket.AF_UNIX) for _ in range(6))
+server.bind("/mnt/app.sock")
+server.listen(4)
+for client in clients:
+    client.connect("/mnt/app.sock")
+server.listen({backlog})
+"""
+
+
+@pytest.mark.parametrize(("backlog", "has_owner"), [(0, False), (1, True)])
+def test_no_owner_is_looked_up_for_a_backlog_of_zero(backlog: int, has_owner: bool) -> None:
+    (listener,) = visit(LOWERED_BACKLOG.format(backlog=backlog), ["unix_queues"]).facts["unix_queues"].listeners
+    assert (listener.peak, bool(listener.pid)) == (5, has_owner)

@@ -51,7 +51,7 @@ class UnixListener(InNamespace):
     samples: int
     """Number of times that the queue was read."""
     pid: int = 0
-    """Pid of a process that has it open; 0 when none was found, or the queue was never half full."""
+    """Pid of a process that has it open; 0 when none was found, `limit` is null, or the queue was never half full."""
     process: str = ""
     """Name of that process; empty when it is unknown."""
     unit: str = ""

@@ -20,7 +20,8 @@ while read -r id inode limit looks lowest peak path; do
   [ -n "$id" ] || continue
   printf 'queue %s %s %s %s %s %s %s\n' "$id" "$inode" "$limit" "$looks" "$lowest" "$peak" "$path"
   ! is_unmanaged "$inode" || echo "unmanaged $inode"
-  [ $((2 * peak)) -ge "$limit" ] || continue
+  # Finding an owner is expensive, and any queue would count as half full with a limit of 0.
+  [ "$limit" -gt 0 ] && [ $((2 * peak)) -ge "$limit" ] || continue
   crowded="$crowded $inode"
   echo "unix-crowded $inode" >&4
 done <<END
