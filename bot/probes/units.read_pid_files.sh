@@ -3,11 +3,15 @@
 # A pid file decides which service is restarted for a process, so no user may claim another service or process with it.
 # shellcheck disable=SC2154,SC3067 # set by read_process_ids: process_uid; dash, bash and busybox have -O and -k
 
+is_named_by_root() { # pid file; users may be able to write to a directory that root owns
+  [ -O "${1%/*}" ] && [ -O "$1" ] && [ ! -L "$1" ]
+}
+
 find_service() { # pid file; sets $service
   directory=${1%/*} service=${1##*/}
   service=${service%.pid}
   # A service's own directory speaks only for that service: /run/redis/redis-server.pid.
-  if [ "$directory" != /run ] && [ ! -O "$directory" ]; then
+  if [ "$directory" != /run ] && ! is_named_by_root "$1"; then
     case $service in "${directory##*/}"*) ;; *) service=${directory##*/} ;; esac
   fi
   for service in "$service" "${service%d}" "${directory##*/}"; do

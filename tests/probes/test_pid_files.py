@@ -12,7 +12,7 @@ pytestmark = needs_container
 HOST = """
 mount -t tmpfs -o mode=755 run /run; mount -t tmpfs init /etc/init.d; cd /run
 for service in database redis-server php8.2-fpm; do install /dev/null /etc/init.d/$service; done
-install -d -o 4242 redis php; install -d -m 1777 lock
+install -d -o 4242 redis php; install -d -m 1777 lock; install -d -g 4242 -m 775 shared
 sleep 60 & of_root=$!
 setpriv --reuid 4242 sleep 60 & of_user=$!
 until grep -q '^Uid:.4242' /proc/$of_user/status; do sleep 0.01; done
@@ -32,6 +32,9 @@ write() { echo "$3" >"$1"; chown "$2" "$1"; }
         ("write redis/redis-server.pid 4242 0$of_root", {"redis-server": False}),
         ("write lock/database.pid 4242 $of_user", {}),
         ("write redis/database.pid 4242 $of_user", {}),
+        ("write shared/database.pid 0 $of_root", {"database": True}),
+        ("write shared/database.pid 4242 $of_user", {}),
+        ("write number 0 $of_user; ln -s ../number shared/database.pid; chown -h 4242 shared/database.pid", {}),
         ("write private 0 $of_root; chmod 600 private; ln -s ../private redis/redis-server.pid", {}),
         ("mkfifo redis/redis-server.pid", {}),
     ],
