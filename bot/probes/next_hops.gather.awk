@@ -24,8 +24,10 @@ function next_hops_four(i, before, watched,   path, line, word, n, found) { # IP
   while ((getline line <path) > 0) {
     split(line, word)
     if (word[3] != "0x0" || n++ >= 100) continue
-    if (SAMPLE == 1) carry("unresolved " ID[i] " " word[1])
-    else if (!watched || (ID[i], word[1]) in before) found = found "," word[1]
+    if (SAMPLE == 1) {
+      # any user can create namespaces with unresolved entries, and $CARRY is shared by all probes
+      if (i == OWN || next_hops_carried++ < NEXT_HOPS_MAX_CARRIED) carry("unresolved " ID[i] " " word[1])
+    } else if (!watched || (ID[i], word[1]) in before) found = found "," word[1]
   }
   close(path)
   return substr(found, 2)

@@ -26,6 +26,8 @@ from bot.probes._text import (
 from bot.probes.netns import label_namespaces
 
 SHOWN = 50
+MAX_CARRIED = 200
+"""Unresolved IPv4 neighbours that are compared between samples, in all namespaces other than the host's."""
 
 
 class SilentHop(InNamespace):
@@ -54,7 +56,7 @@ class NextHopsFacts(PartialFacts):
     """Unresponsive next hops, default gateways first; at most 50."""
 
 
-GATHER = Gather((), awk=read_script(__name__, "next_hops.gather.awk"))
+GATHER = Gather((), awk=read_script(__name__, "next_hops.gather.awk", NEXT_HOPS_MAX_CARRIED=MAX_CARRIED))
 
 SCRIPT = FIND_IP + require_tools("awk", "head") + BARRED + read_script(__name__, "next_hops.find_routes.sh")
 

@@ -1,0 +1,27 @@
+"""Unresolved neighbours in users' namespaces cannot fill the lines that probes carry between samples."""
+
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from bot.core.visit.file_reads import AWK
+from bot.probes.next_hops import GATHER
+
+FIRST_SAMPLE = """BEGIN {
+  SAMPLE = 1; OWN = 512
+  for (space = 1; space <= OWN; space++) { ID[space] = space; next_hops_four(space) }
+  for (space = 1; space <= KEEPS; space++) print KEPT[space]
+  exit
+}"""
+
+
+@pytest.mark.parametrize("awk", [["mawk"], ["gawk"], ["busybox", "awk"]], ids=" ".join)
+def test_other_namespaces_share_a_limit_that_does_not_affect_the_host(awk: list[str], tmp_path: Path) -> None:
+    if not shutil.which(awk[0]):
+        pytest.skip(f"needs {awk[0]}")
+    (tmp_path / "arp").write_text("".join(f"10.0.0.{host} 0x1 0x0 00:00:00:00:00:00 * eth0\n" for host in range(150)))
+    program = f"{AWK}{GATHER.awk}{FIRST_SAMPLE}".replace('"/proc/" PID[i] "/net/" name', f'"{tmp_path}/" name')
+    spaces = [line.split()[1] for line in subprocess.check_output([*awk, program], text=True).splitlines()]
+    assert (spaces.count("512"), len(spaces)) == (100, 300)
