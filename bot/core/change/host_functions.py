@@ -22,7 +22,4 @@ Why some things are done as they are:
 
 from bot.core.visit.scripts import read_script
 
-LIMITS_FILE = "/etc/netdiag/limits"
-
-FUNCTIONS = read_script(__name__, "host_functions.sh", LIMITS_FILE=LIMITS_FILE)
-FUNCTIONS += read_script(__name__, "host_queue.sh")
+FUNCTIONS = read_script(__name__, "host_functions.sh") + read_script(__name__, "host_queue.sh")

@@ -308,11 +308,10 @@ act() {
 }
 
 # explain_failure PROGRAM OUTPUT FILE: set HEX to what is sent about a failed step. An init script passes on the daemon's
-# own errors, which can contain secrets, so they stay in a file of the ledger entry unless the owner allows log lines.
+# own errors, which can contain secrets, so they stay in a file of the ledger entry.
 explain_failure() {
   case $1 in service | rc-service) ;; *) hex "$2"; return ;; esac
-  if grep -qsE '^[[:space:]]*allow[[:space:]]+log-lines[[:space:]]*(#.*)?$' "${NETDIAG_LIMITS:-$LIMITS_FILE}"; then hex "$2"
-  elif write "$3" "$2$NL"; then hex "its output is in $E/$3 on the host"
+  if write "$3" "$2$NL"; then hex "its output is in $E/$3 on the host"
   else hex "its output could not be saved in $E on the host"
   fi
 }

@@ -9,7 +9,6 @@ from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from typing import Any
 
-from bot.core.change.host_functions import LIMITS_FILE
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Probe
 from bot.core.visit.program import compose_probe_file, list_parameters, sample_interval
@@ -19,7 +18,7 @@ PROTOCOL = 1
 SECURITY_REVISION = 1
 """Raise it when a probe of an earlier release turns out to be unsafe. The installer then removes the earlier probes."""
 GATE = "/usr/libexec/netdiag/gate"
-LIMITS = LIMITS_FILE
+LIMITS = "/etc/netdiag/limits"
 REINSTALL = "run the installer from `netdiag gate script` on the host"
 _REFUSED = 77
 _MAX_INTERVAL = 3000

@@ -127,21 +127,20 @@ def test_a_read_may_complain_and_leave_a_process_behind(host: FileHost) -> None:
 
 
 @pytest.mark.parametrize("manager", ["service", "rc-service"])
-@pytest.mark.parametrize(("line", "sent"), [("# allow log-lines", False), ("allow log-lines", True)])
-def test_a_daemons_startup_errors_leave_the_host_only_if_its_owner_allows_it(
-    host: FileHost, monkeypatch: pytest.MonkeyPatch, manager: str, line: str, sent: bool
+def test_a_daemons_startup_errors_stay_on_the_host_even_if_log_lines_are_allowed(
+    host: FileHost, monkeypatch: pytest.MonkeyPatch, manager: str
 ) -> None:
     program, limits = host.root / "bin" / manager, host.root / "limits"
     program.parent.mkdir()
     program.write_text("#!/bin/sh\necho PGPASSWORD=CANARY >&2; exit 3\n")
     program.chmod(0o755)
-    limits.write_text(f"allow read\n{line}\n")
+    limits.write_text("allow read\nallow log-lines\n")
     monkeypatch.setenv("NETDIAG_LIMITS", str(limits))
     change = host.change(host.plan(steps=((manager, "web", "restart"),), inverse=()))
     failed, saved = host.apply(change), host.entry(change) / "step-0.out"
     assert isinstance(failed, FailedOnHost)
-    assert failed.said == ("exit 3: PGPASSWORD=CANARY" if sent else f"exit 3: its output is in {saved} on the host")
-    assert sent or saved.read_text().strip() == "PGPASSWORD=CANARY"
+    assert failed.said == f"exit 3: its output is in {saved} on the host"
+    assert saved.read_text().strip() == "PGPASSWORD=CANARY"
 
 
 def test_a_failing_step_is_taken_back_with_those_before_it(host: FileHost) -> None:
