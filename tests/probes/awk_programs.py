@@ -73,8 +73,9 @@ def _expand(word: str) -> list[str]:
 
 @cache
 def _all_scripts() -> str:
-    """The probes' scripts, and the scripts in their variables, which run without privileges."""
+    """The scripts of the visit and the probes, and the scripts in their variables, which run without privileges."""
     scripts = [probe.script for probe in catalog().values()]
+    scripts += [path.read_text() for path in sorted((BOT / "core/visit").glob("*.sh"))]
     constants = {word for script in scripts for word in re.findall(r"""(?ms)^[A-Z_]+=((?:'[^']*'|"'")+)$""", script)}
     return "\n".join([*scripts, *(shlex.split(word)[0] for word in sorted(constants))])
 

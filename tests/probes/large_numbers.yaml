@@ -64,6 +64,7 @@
 - {program: '{ sub(/ +$/, ""); print }', input: "<N> 0 a b ino:<N> sk:1 cgroup:/a <-> rto:<N>", output: "<N> 0 a b ino:<N> sk:1 <-> rto:<N>"}
 - {program: 'sub(/.* holders:/', input: '<N> 0 a b users:(("x",pid=7,fd=3),("y",pid=8,fd=3)) ino:<N> sk:1', output: 7 8}
 - {program: 'units_above(pids) }', vars: {pids: <N>}, input: "", output: ""}
+- {program: 'NR <= 8 { print substr', input: <N>, output: <N>}
 - program: function transfer(
   input: |
     State Recv-Q Send-Q
