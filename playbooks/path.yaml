@@ -5,9 +5,11 @@ on_path: [client, router, director, server]
 on_request: true
 probes: [flow_route, flow_seen, flow_filter, flow_attempts]
 
+# docs/contributing/path.md explains how `traits` rank these findings.
 findings:
   - id: path-forwarding-off
     title: IP forwarding is disabled
+    traits: {layer: route}
     let:
       ipv6: 'flow_route.to.contains(":")'
       setting: 'ipv6 ? "net.ipv6.conf.all.forwarding" : "net.ipv4.ip_forward"'
@@ -43,6 +45,7 @@ findings:
 
   - id: path-source-refused
     title: Strict rp_filter is dropping the connection
+    traits: {layer: route, assumes: [no-snat]}
     when: >-
       flow_route.forth.outcome == "refused" && flow_route.source != "" && flow_route.strict
       && flow_route.forth.reason.startsWith("Invalid")
@@ -78,6 +81,7 @@ findings:
 
   - id: path-name-unknown
     title: The name does not resolve
+    traits: {layer: name}
     when: size(flow_route.addresses) == 0
     severity: critical
     scope: {to: flow_route.to}
@@ -96,6 +100,7 @@ findings:
 
   - id: path-no-route
     title: No route to the destination
+    traits: {layer: route}
     when: >-
       size(flow_route.addresses) > 0 && flow_route.forth.outcome == "refused" && (flow_route.source == ""
       || flow_route.forwards && !(flow_route.strict && flow_route.forth.reason.startsWith("Invalid")))
@@ -118,6 +123,7 @@ findings:
 
   - id: path-ra-ignored
     title: The host is ignoring router advertisements
+    traits: {layer: route}
     let:
       link: flow_route.ignores_ra
       refused: flow_route.forth.outcome == "refused" || flow_route.back != null && flow_route.back.outcome == "refused"
@@ -148,6 +154,7 @@ findings:
 
   - id: path-address-gone
     title: Open connections have lost their source address
+    traits: {layer: address}
     when: flow_route.lost_address != ""
     severity: critical
     scope: {to: flow_route.to}
@@ -171,6 +178,7 @@ findings:
 
   - id: path-veth-detached
     title: The container's veth is down or detached
+    traits: {layer: link, explains: [path-next-hop-silent, path-answers-lost], fix_in: host}
     let:
       side: 'flow_route.forth.port != null || flow_route.back == null ? flow_route.forth : flow_route.back'
       port: side.port
@@ -204,6 +212,7 @@ findings:
 
   - id: path-route-shadowed
     title: A local subnet overlaps the peer's address
+    traits: {layer: route, explains: [path-next-hop-silent, path-answers-lost]}
     let:
       inbound: flow_route.back != null && flow_route.back.next_hop == flow_route.source && flow_route.source != ""
       side: 'inbound ? flow_route.back : flow_route.forth'
@@ -247,6 +256,7 @@ findings:
 
   - id: path-next-hop-silent
     title: The next hop is not responding
+    traits: {layer: neighbor, intent: downtime}
     let:
       own: '[flow_route.forth.source, flow_route.back == null ? "" : flow_route.back.source]'
     # With more than gc_thresh1 neighbours, the kernel soon deletes a failed entry. What remains is this host's ICMP
@@ -282,6 +292,7 @@ findings:
 
   - id: path-answers-refused
     title: No route back to the client
+    traits: {layer: route, assumes: [no-snat]}
     when: flow_route.back != null && flow_route.back.outcome == "refused"
     severity: critical
     scope: {to: flow_route.to}
@@ -303,6 +314,7 @@ findings:
 
   - id: path-answers-lost
     title: The next hop for replies is not responding
+    traits: {layer: neighbor, assumes: [no-snat]}
     when: 'flow_route.back != null && flow_route.back.neighbour in ["FAILED", "INCOMPLETE"]'
     severity: critical
     scope: {to: flow_route.to, next_hop: flow_route.back.next_hop}
@@ -324,6 +336,7 @@ findings:
 
   - id: path-not-listening
     title: Nothing is listening on the port
+    traits: {layer: connection, rank: symptom, consistent_with: [refused], assumes: [no-dnat], intent: downtime}
     let:
       service: flow_attempts.compared.service
     when: >-
@@ -349,6 +362,7 @@ findings:
 
   - id: path-no-real-servers
     title: The IPVS service has no real servers
+    traits: {layer: firewall, consistent_with: [refused]}
     when: flow_route.virtual && size(flow_route.servers) == 0
     severity: critical
     scope: {to: flow_route.to, port: flow_route.port}
@@ -368,6 +382,7 @@ findings:
 
   - id: path-loopback-only
     title: The server is listening on loopback only
+    traits: {layer: connection, rank: symptom, consistent_with: [refused], assumes: [no-dnat]}
     when: >-
       flow_route.forth.outcome == "local" && size(flow_seen.listeners) > 0 && !flow_route.to.startsWith("127.")
       && flow_route.to != "::1" && flow_seen.listeners.all(l, l.address.matches("^(127[.]|.::1.$|.::ffff:127[.])"))
@@ -393,6 +408,7 @@ findings:
 
   - id: path-bound-elsewhere
     title: The server is listening on a different address
+    traits: {layer: connection, rank: symptom, consistent_with: [refused], assumes: [no-dnat]}
     let:
       ipv6: flow_route.to.contains(":")
       wanted: 'ipv6 ? ["[" + flow_route.to + "]", "[::]"] : [flow_route.to, "[::ffff:" + flow_route.to + "]", "0.0.0.0"]'
@@ -420,6 +436,7 @@ findings:
 
   - id: path-queue-full
     title: The accept queue is full
+    traits: {layer: connection, consistent_with: [connected], assumes: [no-dnat]}
     each: flow_seen.listeners
     as: l
     when: l.limit > 0 && l.waiting > l.limit
@@ -444,6 +461,7 @@ findings:
 
   - id: path-filtered
     title: A firewall rule is blocking the connection
+    traits: {layer: firewall, consistent_with: [refused], intent: policy}
     let:
       certain: '[flow_filter.decided_by, flow_filter.reply_decided_by].filter(d, d != null)'
       # counters decide between rules that may or may not match
@@ -546,6 +564,7 @@ findings:
 
   - id: path-tracking-full
     title: The conntrack table is full
+    traits: {layer: firewall}
     when: flow_seen.limit > 0 && flow_seen.entries * 100 >= flow_seen.limit * 98
     severity: critical
     scope: {to: flow_route.to}
@@ -578,6 +597,7 @@ findings:
 
   - id: path-large-packets-lost
     title: Path MTU black hole
+    traits: {layer: link, consistent_with: [connected, answered]}
     let:
       largest: flow_attempts.largest
       forth: flow_route.forth.mtu > 0 && flow_route.forth.mtu < largest
@@ -611,6 +631,7 @@ findings:
 
   - id: path-flow-stale
     title: A stale conntrack entry points to an old backend
+    traits: {layer: firewall, consistent_with: [connected, answered]}
     each: flow_seen.tracked
     as: t
     let:
@@ -650,6 +671,7 @@ findings:
 
   - id: path-flow-bypasses-nat
     title: A stale conntrack entry is bypassing DNAT
+    traits: {layer: firewall, consistent_with: [refused, connected, answered]}
     each: flow_seen.tracked
     as: t
     let:
@@ -682,6 +704,7 @@ findings:
 
   - id: path-wireguard-no-peer
     title: The address is missing from the WireGuard peer's AllowedIPs
+    traits: {layer: route}
     let:
       address: flow_attempts.compared.not_allowed
       link: 'address == flow_route.to ? flow_route.forth.interface : flow_route.back.interface'
@@ -711,6 +734,7 @@ findings:
 
   - id: path-duplicate-mac
     title: Two bridge ports use the same MAC address
+    traits: {layer: link}
     let:
       c: flow_attempts.compared
       out: flow_route.forth
@@ -737,6 +761,7 @@ findings:
 
   - id: path-rule-missing
     title: No routing rule selects the source's table
+    traits: {layer: route}
     let:
       tables: flow_seen.other_tables.filter(name, flow_seen.other_tables[name] != flow_route.forth.interface)
       link: flow_seen.other_tables[tables[0]]
@@ -769,6 +794,10 @@ findings:
 
   - id: path-name-elsewhere
     title: The name resolves to the wrong address
+    traits:
+      layer: name
+      consistent_with: [refused]
+      explains: [path-next-hop-silent, path-not-listening, path-loopback-only, path-no-route]
     when: flow_route.source == "" && flow_route.strange
     severity: {warning: size(flow_route.known) > 0, else: info}
     # it explains a missing server at that address, but not a broken path to it
@@ -794,6 +823,10 @@ findings:
 
   - id: path-address-stale
     title: The client is using an outdated address
+    traits:
+      layer: name
+      consistent_with: [refused]
+      explains: [path-next-hop-silent, path-not-listening, path-loopback-only, path-no-route]
     let:
       n: flow_seen.names[0]
       hosts: n.found_in == "/etc/hosts"
@@ -826,6 +859,7 @@ findings:
 
   - id: path-bridge-bypasses-nat
     title: Replies bypass NAT
+    traits: {layer: firewall}
     let:
       setting: 'flow_route.to.contains(":") ? "net.bridge.bridge-nf-call-ip6tables" : "net.bridge.bridge-nf-call-iptables"'
       bridged: flow_route.forth.kind == "bridge"
@@ -873,6 +907,7 @@ findings:
 
   - id: path-hairpin-off
     title: A container cannot reach itself through NAT
+    traits: {layer: link}
     let:
       port: flow_route.forth.port
     when: >-
@@ -902,6 +937,7 @@ findings:
 
   - id: path-not-masqueraded
     title: Outgoing packets are not masqueraded
+    traits: {layer: firewall, rank: symptom}
     let:
       c: flow_attempts.compared
     when: >-
@@ -938,6 +974,7 @@ findings:
 
   - id: path-replies-leave-elsewhere
     title: Replies are leaving through a different interface
+    traits: {layer: route, rank: symptom}
     # an address on lo or a dummy interface is meant to be answered through another one
     when: >-
       flow_seen.half_open > 0 && flow_route.back != null && flow_route.back.outcome == "sent"
@@ -968,6 +1005,7 @@ findings:
 
   - id: path-old-connections-hang
     title: Existing connections hang, but new ones work
+    traits: {layer: connection, consistent_with: [connected, answered]}
     let:
       reset: flow_attempts.compared.observed == "reset"
       idle: flow_seen.idle >= 5.0
@@ -1013,6 +1051,7 @@ findings:
 
   - id: path-address-conflict
     title: Another machine is answering for the address
+    traits: {layer: neighbor, consistent_with: [refused]}
     let:
       c: flow_attempts.compared
       static: flow_route.forth.neighbour == "PERMANENT"
@@ -1051,6 +1090,7 @@ findings:
 
   - id: path-refused-in-transit
     title: A device on the path is refusing the connection
+    traits: {layer: firewall, consistent_with: [refused]}
     let:
       c: flow_attempts.compared
       sender: flow_attempts.attempts[0].sender
@@ -1080,6 +1120,7 @@ findings:
 
   - id: path-other-address-works
     title: Only some of the server's addresses are reachable
+    traits: {layer: connection}
     let:
       other: flow_attempts.compared.working_address
       family: 'flow_route.to.contains(":") ? "IPv6" : "IPv4"'
@@ -1110,6 +1151,7 @@ findings:
 
   - id: path-lost-in-transit
     title: Packets are being lost between two hosts
+    traits: {layer: connection, rank: fallback}
     let:
       c: flow_attempts.compared
       out: flow_route.forth
@@ -1150,6 +1192,7 @@ findings:
 
   - id: path-real-server-closed
     title: An IPVS real server is not listening
+    traits: {layer: firewall, consistent_with: [refused], explains: [path-not-listening]}
     each: flow_route.servers
     as: s
     let:
@@ -1179,6 +1222,7 @@ findings:
 
   - id: path-server-silent
     title: A backend is not responding
+    traits: {layer: firewall, rank: symptom, explains: [path-next-hop-silent], intent: downtime}
     each: flow_seen.tracked
     as: t
     let:

@@ -147,6 +147,7 @@ findings:
 
   - id: server-turns-clients-away
     title: Server is closing new connections
+    traits: {layer: response, consistent_with: [closed]}
     each: failing_flows.full_servers
     as: s
     let:
@@ -193,6 +194,7 @@ findings:
 
   - id: server-closes-connections
     title: Server is closing connections without serving them
+    traits: {layer: response, consistent_with: [closed]}
     each: failing_flows.closing_servers
     as: s
     let:

@@ -257,6 +257,7 @@ def _make_finding(
         by_hand=row.render_steps(),
         period=_date_message(check, row, taken),
         offers=tuple(offer for rule in check.offers if (offer := _make_offer(rule, row, judgement)) is not None),
+        traits=check.traits,
     )
 
 

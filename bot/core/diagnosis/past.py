@@ -218,6 +218,7 @@ def _make_event(row: CheckedItem, rule: PastRule, past: PastFacts) -> Finding:
         units=COUNTER_UNITS | {key: unit for key, unit in check.words.units.items() if key in names},
         by_hand=row.render_steps(),
         period=past.period,
+        traits=check.traits,
     )
 
 

@@ -5,14 +5,13 @@ from collections.abc import Iterable, Mapping
 from bot.core.path.answer import PathHop, PathReport, PathStatus, find_steps, locate_cause, name_hop
 from bot.core.path.internal import is_internal
 from bot.core.path.question import ObservedFlow, PathQuestion, Protocol, is_address
-from bot.core.path.verdict import FILTERED, NOT_LISTENING, is_certain
+from bot.core.path.ranking import get_traits, is_certain
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.fingerprint import scopes_agree
 from bot.core.report.report import EvidenceUnit, Finding, Severity
+from bot.core.report.traits import Intent
 
 FAILING = "connections-failing"
-SERVER_DOWN = frozenset({"path-next-hop-silent", "path-server-silent", NOT_LISTENING})
-"""What a health checker finds when its backend is down on purpose."""
 UNITS = {"broken_at": EvidenceUnit(label="Fails at"), "observations": EvidenceUnit(label="Checked")}
 
 
@@ -57,8 +56,9 @@ def add_path(finding: Finding, question: PathQuestion, answer: PathReport) -> Fi
     elsewhere = hop.host != question.host
     # An egress policy is meant to stop the occasional update check.
     calls_home = finding.severity is Severity.INFO and not is_internal(finding.scope["to"])
-    intended = cause.id == FILTERED and (elsewhere or calls_home)
-    misconfigured = is_certain(cause) and cause.id not in SERVER_DOWN and not intended
+    intent = get_traits(cause).intent
+    intended = intent is Intent.DOWNTIME or (intent is Intent.POLICY and (elsewhere or calls_home))
+    misconfigured = is_certain(cause) and not intended
     steps = (step if elsewhere else step.model_copy(update={"on": ""}) for step in find_steps(answer))
     return finding.model_copy(
         update={

@@ -7,6 +7,7 @@ from pydantic import BeforeValidator, Field, WithJsonSchema
 
 from bot.core.frozen_model import FrozenModel
 from bot.core.report.report import Role, Severity
+from bot.core.report.traits import PathTraits
 
 NAME = r"^[a-z][a-z0-9]*(-[a-z0-9]+)*$"
 WORD = r"^[a-z][a-z0-9_]*$"
@@ -208,6 +209,8 @@ class FindingSpec(FrozenModel):
     """For the finding's page: similar problems and how to tell them apart, one sentence each."""
     sources: tuple[str, ...] = ()
     """For the finding's page: references, such as kernel source files, manuals and web addresses."""
+    traits: PathTraits | None = None
+    """Only in a playbook with `on_path`: how `netdiag path` ranks the finding."""
 
 
 class MeasureSpec(FrozenModel):

@@ -181,6 +181,7 @@ def _compile_finding(
         whole=_needs_whole(decisive[1:] if each else decisive) if finding.whole is None else finding.whole,
         age=age,
         past=past,
+        traits=finding.traits,
     )
 
 

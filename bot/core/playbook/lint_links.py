@@ -38,9 +38,23 @@ def check_links(
                     what = f'"{symptom}" also explains "{finding.id}": remove one to break the cycle'
                     wrong[index].append(PlaybookError(path, what))
         wrong[index].extend(check_same_types(specs, index))
+        wrong[index].extend(_check_traits(spec, {*known, *elsewhere}))
     for index, fault in (*_find_same_ids(specs, layers, "findings"), *_find_same_ids(specs, layers, "measures")):
         wrong[index].append(fault)
     return wrong
+
+
+def _check_traits(spec: PlaybookSpec, known: Collection[str]) -> Iterator[PlaybookError]:
+    for number, finding in enumerate(spec.findings):
+        if finding.traits is None:
+            continue
+        path = ("findings", number, "traits")
+        if not spec.on_path:
+            yield PlaybookError(path, "only `netdiag path` reads traits: add `on_path` to the playbook, or remove them")
+        for position, symptom in enumerate(finding.traits.explains):
+            if symptom not in known:
+                what = f'unknown finding "{symptom}"{suggest_name(symptom, known)}'
+                yield PlaybookError((*path, "explains", position), what)
 
 
 def _find_same_ids(

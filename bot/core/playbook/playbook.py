@@ -10,6 +10,7 @@ from bot.core.playbook.file_format import ExpectSpec, ParamSpec
 from bot.core.playbook.lint_faults import PlaybookError
 from bot.core.playbook.template import Template
 from bot.core.report.report import EvidenceUnit, Role, Severity
+from bot.core.report.traits import PathTraits
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,6 +113,7 @@ class FindingCheck:
     age: Expression | None = None
     """The age of the log message that makes the finding an event."""
     past: PastRule | None = None
+    traits: PathTraits | None = None
 
     @property
     def late(self) -> Mapping[str, Expression]:

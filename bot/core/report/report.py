@@ -11,6 +11,7 @@ from bot.core.frozen_model import FrozenModel
 from bot.core.hosts.host import HostFailure
 from bot.core.lean_model import SHARED, share_nothing
 from bot.core.report.measure import Measure
+from bot.core.report.traits import PathTraits
 from bot.core.visit.totals import PackedTotals
 
 
@@ -125,6 +126,8 @@ class Finding(FrozenModel):
     period: Period | None = Field(default=None, exclude_if=lambda period: period is None)
     """Set for an event: something that happened in this period, and is not seen happening now. None for a state."""
     offers: tuple[Offer, ...] = Field(default=(), exclude=True)
+    traits: PathTraits | None = Field(default=None, exclude=True)
+    """How `netdiag path` ranks it. None if its playbook declares no traits."""
 
 
 class Proposal(FrozenModel):

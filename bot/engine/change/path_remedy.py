@@ -12,7 +12,7 @@ from bot.core.errors import RequestError
 from bot.core.hosts.host import HostFailure
 from bot.core.path.answer import PathHop, PathReport, PathStatus, describe_new_answer, locate_cause
 from bot.core.path.question import PathQuestion, Protocol, parse_question
-from bot.core.path.verdict import PLAYBOOK
+from bot.core.path.ranking import PLAYBOOK
 from bot.core.people import Actor, actor_of_key
 from bot.core.report.order import proposals_for, root_causes
 from bot.core.report.report import HostReport, Offer, Proposal, Severity

@@ -10,7 +10,7 @@ from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.path.answer import name_hop
 from bot.core.path.flow import Flow
 from bot.core.path.question import is_address
-from bot.core.path.verdict import NOT_LISTENING, REACHED
+from bot.core.path.verdict import REACHED
 from bot.core.report.report import Role
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.owners import Spot
@@ -21,6 +21,8 @@ from bot.probes.flow_filter import FlowFilterFacts
 from bot.probes.flow_route import FlowRouteFacts
 from bot.probes.flow_seen import FlowSeenFacts, WireGuardPeer
 
+NOT_LISTENING = "path-not-listening"
+"""The finding by which a director learns which of its real servers are closed."""
 AZURE_MAC = "12:34:56:78:9a:bc"
 """Azure answers every ARP request with this address."""
 

@@ -6,8 +6,10 @@ from dataclasses import replace
 
 from bot.core.path.answer import PathHop
 from bot.core.path.flow import Flow, join_known
-from bot.core.path.verdict import FILTERED, REACHED, SLOW_MS, SYMPTOMS, find_cause, is_certain
-from bot.core.report.report import Role
+from bot.core.path.ranking import find_cause, get_traits, is_certain
+from bot.core.path.verdict import REACHED, SLOW_MS
+from bot.core.report.report import Finding, Role
+from bot.core.report.traits import Intent, Rank
 from bot.core.visit.probe import Unknown
 from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.compare import add_comparison, compare_addresses, compare_hops, compare_origins, name_services
@@ -160,7 +162,8 @@ async def _look_at_bridge(reader: FlowReader, step: Step, bridge: str, told: Att
     if isinstance(route, Unknown) or route.bridge_filter != "1":
         return []
     looked = await reader.look([reader.recall(Step(spot, flow, Role.ROUTER, route), told)])
-    return looked if find_certain_cause(looked) == FILTERED else []
+    cause = find_certain_cause(looked)
+    return looked if cause and get_traits(cause).intent is Intent.POLICY else []
 
 
 async def _look_at_hypervisors(
@@ -204,14 +207,15 @@ def _add_culprits(stops: Sequence[Stop], others: Sequence[Stop]) -> list[Stop]:
     return [*known, *found.values()]
 
 
-def find_certain_cause(stops: Sequence[Stop]) -> str | None:
+def find_certain_cause(stops: Sequence[Stop]) -> Finding | None:
     _, cause = find_cause([stop.hop for stop in stops])
-    return cause.id if cause and is_certain(cause) else None
+    return cause if cause and is_certain(cause) else None
 
 
 def _is_open(stops: Sequence[Stop]) -> bool:
     """Whether another question could still find a cause, or a deeper one."""
-    return find_certain_cause(stops) in {None, *SYMPTOMS}
+    cause = find_certain_cause(stops)
+    return cause is None or get_traits(cause).rank is not Rank.CAUSE
 
 
 async def _add_known_addresses(first: Step, search: OwnerSearch) -> Step:

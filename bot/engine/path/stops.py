@@ -9,14 +9,11 @@ from bot.core.hosts.host import Host, HostFailure
 from bot.core.path.answer import HopState, PathHop
 from bot.core.path.flow import Flow, ask_about
 from bot.core.path.observed import FAILING
-from bot.core.path.verdict import (
-    AT_SERVER,
-    PLAYBOOK,
-    Tried,
-    can_cause,
-)
+from bot.core.path.ranking import PLAYBOOK, assumes, get_traits
+from bot.core.path.verdict import Tried, can_cause
 from bot.core.playbook.playbook import Playbook, required_by_playbooks
 from bot.core.report.report import Finding, HostReport, Role, Status
+from bot.core.report.traits import Premise
 from bot.core.text import format_first_names
 from bot.core.visit.probe import F, Facts, Unknown
 from bot.core.visit.snapshot import ProbeOutcome, Snapshot, VisitResult
@@ -31,8 +28,6 @@ from bot.probes.netns import NetnsFacts
 
 FLOW_PROBES = ("flow_route", "flow_seen", "flow_filter")
 DNS_PORT = 53
-ON_HOST = frozenset({"path-veth-detached"})
-"""Findings about a container whose commands run on its host."""
 UNASKED = Unknown("it was not needed", applies=False)
 WINDOW, QUICK = 2.0, 0.02
 """Seconds between the samples of a visit: for playbooks that compare counters, and for others."""
@@ -240,7 +235,9 @@ def build_hop(step: Step, seen: VisitResult, report: HostReport) -> PathHop:
     found = tuple(
         _run_inside(finding, spot)
         for finding in report.findings
-        if concerns(finding, step) and can_cause(finding, tried) and not (backends and finding.id in AT_SERVER)
+        if concerns(finding, step)
+        and can_cause(finding, tried)
+        and not (backends and assumes(finding, Premise.NO_DNAT))
     )
     hurts = [finding for finding in found if finding.severity != "info"]
     if isinstance(seen, HostFailure) or isinstance(route, Unknown):
@@ -268,7 +265,7 @@ def _run_inside(finding: Finding, spot: Spot) -> Finding:
 
     Those of other playbooks enter it already.
     """
-    if not spot.pid or finding.playbook != PLAYBOOK or finding.id in ON_HOST:
+    if not spot.pid or finding.playbook != PLAYBOOK or get_traits(finding).fix_in == "host":
         return finding
     steps = (
         step.model_copy(update={"run": f"nsenter -t {spot.pid} -n {step.run}"}) if step.run else step

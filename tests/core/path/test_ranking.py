@@ -1,0 +1,140 @@
+"""The traits of findings decide which of them is the cause of a broken path."""
+
+import re
+from collections.abc import Callable
+from functools import cache
+from typing import Any
+
+import pytest
+
+from bot.adapters.files.playbooks.load import read_playbook
+from bot.core.errors import ConfigError
+from bot.core.path.answer import HopState, PathHop
+from bot.core.path.ranking import find_cause, find_cause_despite
+from bot.core.path.verdict import Tried, can_cause
+from bot.core.playbook.playbook import Playbook
+from bot.core.report.report import Finding, Role, Severity
+from bot.core.report.traits import Outcome, PathTraits
+from tests.playbooks.shipped import ACTIONS, FOLDER, PROBES, SPECS
+
+SERVER, OTHER = "10.0.0.2", "10.0.0.3"
+SHIPPED = (FOLDER / "path.yaml").read_text()
+WITHOUT_TRAITS = re.sub(r"^    traits:.*\n(?:      .*\n)*", "", SHIPPED, flags=re.MULTILINE)
+MakeFinding = Callable[..., Finding]
+
+
+@cache
+def load(text: str) -> Playbook:
+    return read_playbook(text, "path.yaml", PROBES, ACTIONS)
+
+
+def make(name: str, traits: PathTraits | None, severity: str = "critical", **scope: str) -> Finding:
+    return Finding(
+        id=name,
+        playbook="path",
+        severity=Severity(severity),
+        scope={"to": SERVER, **scope},
+        summary="",
+        cause="",
+        evidence={},
+        fingerprint=name,
+        traits=traits,
+    )
+
+
+def declare(name: str, severity: str = "critical", **traits: Any) -> Finding:
+    return make(name, PathTraits(**traits), severity)
+
+
+def line_up(*findings: Finding) -> list[PathHop]:
+    """A path with one finding on each hop."""
+    return [
+        PathHop(host=f"host-{number}", role=Role.ROUTER, state=HopState.BAD, summary="", details=(finding,))
+        for number, finding in enumerate(findings)
+    ]
+
+
+def name_cause(*findings: Finding) -> str | None:
+    _, cause = find_cause(line_up(*findings))
+    return cause.id if cause else None
+
+
+@pytest.fixture(params=[SHIPPED, WITHOUT_TRAITS], ids=["shipped", "a copy from before traits"])
+def found(request: pytest.FixtureRequest) -> MakeFinding:
+    traits = {check.id: check.traits for check in load(request.param).checks}
+    assert any(traits.values()) == (request.param is SHIPPED)
+    return lambda name, *severity, **scope: make(name, traits[name], *severity, **scope)
+
+
+def test_every_shipped_path_finding_declares_its_layer() -> None:
+    assert [finding.id for finding in SPECS["path"].findings if not (finding.traits and finding.traits.layer)] == []
+
+
+def test_the_first_hop_wins_among_equals(found: MakeFinding) -> None:
+    assert name_cause(found("path-filtered"), found("path-no-route")) == "path-filtered"
+
+
+def test_a_symptom_yields_to_a_cause_on_a_later_hop(found: MakeFinding) -> None:
+    assert name_cause(found("path-not-listening"), found("path-filtered")) == "path-filtered"
+
+
+def test_a_certain_symptom_precedes_a_likely_cause(found: MakeFinding) -> None:
+    assert name_cause(found("path-filtered", "warning"), found("path-not-listening")) == "path-not-listening"
+
+
+def test_a_fallback_yields_to_another_playbook(found: MakeFinding) -> None:
+    other = make("softnet-drops", None).model_copy(update={"playbook": "softnet"})
+    assert name_cause(found("path-lost-in-transit", "warning"), other) == "softnet-drops"
+    assert name_cause(other, found("path-refused-in-transit", "warning")) == "path-refused-in-transit"
+
+
+def test_the_lowest_layer_explains_a_silent_next_hop(found: MakeFinding) -> None:
+    findings = [found("path-next-hop-silent"), found("path-server-silent", server=SERVER)]
+    assert name_cause(*findings) == "path-server-silent"
+    findings.append(found("path-route-shadowed"))
+    assert name_cause(*findings) == "path-route-shadowed"
+    findings.append(found("path-veth-detached"))
+    assert name_cause(*findings) == "path-veth-detached"
+    findings.append(found("path-name-elsewhere", "warning"))
+    assert name_cause(*findings) == "path-name-elsewhere"
+
+
+def test_a_name_or_backend_explains_only_its_own_address(found: MakeFinding) -> None:
+    gateway = found("path-next-hop-silent", next_hop=OTHER)
+    assert name_cause(gateway, found("path-name-elsewhere", "warning")) == "path-next-hop-silent"
+    assert name_cause(gateway, found("path-server-silent", server=SERVER)) == "path-next-hop-silent"
+
+
+def test_a_refusal_rules_out_findings_that_drop_packets(found: MakeFinding) -> None:
+    refused = [Tried("refused", 0.3)]
+    assert can_cause(found("path-not-listening"), refused)
+    assert not can_cause(found("path-queue-full"), refused)
+
+
+def test_a_full_queue_holds_only_until_the_server_answers(found: MakeFinding) -> None:
+    hops = line_up(found("path-filtered"), found("path-queue-full"))
+    assert find_cause_despite(Outcome.CONNECTED, hops)[0] == hops[1]
+    assert find_cause_despite(Outcome.ANSWERED, hops) == (None, None)
+
+
+def test_a_new_finding_is_ranked_by_its_traits_alone() -> None:
+    assert name_cause(declare("first", rank="symptom"), declare("second")) == "second"
+    assert name_cause(declare("first"), declare("second", "warning", explains=["first"])) == "second"
+    assert can_cause(declare("new", consistent_with=["refused"]), [Tried("refused", 0.3)])
+
+
+def test_declared_traits_replace_those_of_an_earlier_release() -> None:
+    assert name_cause(declare("path-not-listening", layer="connection"), declare("second")) == "path-not-listening"
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "error"),
+    [
+        ("explains: [path-not-listening]}", "explains: [path-not-listenin]}", 'did you mean "path-not-listening"'),
+        ("layer: name}", "layer: dns}", "neighbor"),
+        ("on_path: [client, router, director, server]", "", "add `on_path`"),
+    ],
+)
+def test_a_mistake_in_the_traits_is_reported(right: str, wrong: str, error: str) -> None:
+    with pytest.raises(ConfigError, match=error):
+        load(SHIPPED.replace(right, wrong))
