@@ -9,7 +9,7 @@ from dataclasses import replace
 from statistics import median_high
 from typing import Annotated, Any
 
-from bot.core.path.verdict import REACHED, SLOW_MS, WORDS
+from bot.core.path.verdict import OUTCOME_TEXTS, REACHED, SLOW_MS
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import NONE, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
 from bot.core.visit.program import give_parameters
@@ -89,7 +89,7 @@ def _parse_path(to: str, reading: Reading, seen: JoinedFacts) -> ExpectedPath:
         failed=len(bad),
         late=sum(took >= SLOW_MS for took in good),
         milliseconds=median_high(good) if good else None,
-        why=WORDS.get(bad[0], bad[0]) if bad else "",
+        why=OUTCOME_TEXTS.get(bad[0], bad[0]) if bad else "",
     )
 
 

@@ -35,7 +35,7 @@ from bot.core.path.answer import (
     find_steps,
     name_hop,
 )
-from bot.core.path.question import ATTEMPTS, MOST_ATTEMPTS, parse_question
+from bot.core.path.question import ATTEMPTS, MAX_ATTEMPTS, parse_question
 from bot.core.report.order import describe_step
 from bot.core.report.report import ManualStep
 from bot.core.text import format_count
@@ -50,7 +50,7 @@ def path(
     begin: Annotated[str, typer.Argument(metavar="FROM", help="A host, or a pod or container on it: node-3/shop.")],
     end: Annotated[str, typer.Argument(metavar="TO[:PORT]", help="A host, address or name that FROM can resolve.")],
     udp: Annotated[bool, typer.Option("--udp", help="Use UDP instead of TCP.")] = False,
-    count: Annotated[int, typer.Option(metavar="N", help=f"Connections to try, at most {MOST_ATTEMPTS}.")] = ATTEMPTS,
+    count: Annotated[int, typer.Option(metavar="N", help=f"Connections to try, at most {MAX_ATTEMPTS}.")] = ATTEMPTS,
     capture: Annotated[bool, typer.Option("--capture", help="Capture packet headers, for up to 9 seconds.")] = False,
     save: Annotated[Path | None, typer.Option(metavar="FILE.pcapng", help="Capture headers to this file.")] = None,
     output: FormatOption = Format.TEXT,

@@ -6,7 +6,7 @@ from typing import Annotated, Any
 from pydantic import BeforeValidator, Field
 
 from bot.core.frozen_model import FrozenModel
-from bot.core.path.question import ATTEMPTS, MOST_ATTEMPTS
+from bot.core.path.question import ATTEMPTS, MAX_ATTEMPTS
 
 
 def _format_scalar(value: Any) -> Any:
@@ -51,7 +51,7 @@ class AskPath(FrozenModel):
     from_: Name = Field(alias="from", description="Source: a host, or a pod or container on one, such as node-3/web.")
     to: Name = Field(description="Destination: a host, address or DNS name with a port, such as db-1:5432.")
     udp: bool = False
-    attempts: int = Field(default=ATTEMPTS, ge=1, le=MOST_ATTEMPTS)
+    attempts: int = Field(default=ATTEMPTS, ge=1, le=MAX_ATTEMPTS)
 
 
 class AskPods(FrozenModel):

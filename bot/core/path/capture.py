@@ -6,26 +6,26 @@ from dataclasses import dataclass, replace
 
 from bot.core.path.packet import (
     ACCEPT,
-    ASK,
     CONNECT,
     DATA,
     DATAGRAM,
     ERROR,
+    NEIGHBOR_REPLY,
+    NEIGHBOR_REQUEST,
     REFUSE,
-    TELL,
     CapturedPacket,
-    Meaning,
+    PacketKind,
     read_packet,
 )
 from bot.core.path.packet_filter import Leg
 from bot.core.report.report import Role
 
-MOST_LINES = 8
-MOST_DATA = 50
+MAX_LINES = 8
+MAX_DATA_PACKETS = 50
 """Packets with data that are followed, the largest first, because those are lost on a path with a small MTU."""
-TOLD_FROM = 1_000_000
+MIN_REPORTED_OFFSET = 1_000_000
 """Nanoseconds by which a clock may differ before it is reported."""
-ONE_MOMENT = 200_000_000
+MAX_TRANSIT_TIME = 200_000_000
 """Nanoseconds within which a packet gets to the next host. What is seen again later was sent again."""
 
 
@@ -58,7 +58,7 @@ class HostCapture:
     @property
     def clock_note(self) -> str:
         """How its clock differs from that of the host where the path starts; "" if the offset is negligible."""
-        if abs(self.shift) < TOLD_FROM:
+        if abs(self.shift) < MIN_REPORTED_OFFSET:
             return ""
         direction = "behind" if self.shift > 0 else "ahead"
         return f"the clock of {self.name} is {abs(self.shift) / 1e9:.3f} s {direction}; the times are corrected"
@@ -68,7 +68,7 @@ class HostCapture:
 class _Sighting:
     place: int
     packet: CapturedPacket
-    meaning: Meaning
+    kind: PacketKind
 
 
 def align_clocks(places: Sequence[HostCapture], legs: Collection[Leg]) -> Sequence[HostCapture]:
@@ -76,12 +76,12 @@ def align_clocks(places: Sequence[HostCapture], legs: Collection[Leg]) -> Sequen
     aligned: list[HostCapture] = []
     known: dict[tuple[object, ...], tuple[int, int]] = {}
     for place in places:
-        seen = _time_packets(place, legs)
-        low = [known[key][1] - first for key, (first, _) in seen.items() if key in known and key[0] is True]
-        high = [known[key][0] - last for key, (_, last) in seen.items() if key in known and key[0] is False]
+        sightings = _time_packets(place, legs)
+        low = [known[key][1] - first for key, (first, _) in sightings.items() if key in known and key[0] is True]
+        high = [known[key][0] - last for key, (_, last) in sightings.items() if key in known and key[0] is False]
         shift = _choose_shift(max(low) if low else None, min(high) if high else None)
         aligned.append(place.move(shift))
-        known |= {key: (first + shift, last + shift) for key, (first, last) in seen.items()}
+        known |= {key: (first + shift, last + shift) for key, (first, last) in sightings.items()}
     return aligned
 
 
@@ -89,10 +89,10 @@ def _time_packets(place: HostCapture, legs: Collection[Leg]) -> Mapping[tuple[ob
     """When each packet that gets through unchanged was first and last seen there."""
     times: dict[tuple[object, ...], list[int]] = defaultdict(list)
     for packet in place.packets:
-        if (meaning := read_packet(packet, legs)) and meaning.what not in (DATA, ERROR, ASK, TELL):
-            times[meaning.key].append(packet.at)
-    spans = {key: (min(seen), max(seen)) for key, seen in times.items()}
-    return {key: (first, last) for key, (first, last) in spans.items() if last - first < ONE_MOMENT}
+        if (kind := read_packet(packet, legs)) and kind.what not in (DATA, ERROR, NEIGHBOR_REQUEST, NEIGHBOR_REPLY):
+            times[kind.key].append(packet.at)
+    spans = {key: (min(sightings), max(sightings)) for key, sightings in times.items()}
+    return {key: (first, last) for key, (first, last) in spans.items() if last - first < MAX_TRANSIT_TIME}
 
 
 def _choose_shift(low: int | None, high: int | None) -> int:
@@ -104,7 +104,7 @@ def _choose_shift(low: int | None, high: int | None) -> int:
     return (low + high) // 2
 
 
-def tell_packets(places: Sequence[HostCapture], legs: Collection[Leg]) -> Sequence[str]:
+def describe_packets(places: Sequence[HostCapture], legs: Collection[Leg]) -> Sequence[str]:
     """What was sent, when, and where it was last seen, failures first. Packets with the same fate share a sentence.
 
     Only the period in which all hosts were capturing counts.
@@ -112,19 +112,19 @@ def tell_packets(places: Sequence[HostCapture], legs: Collection[Leg]) -> Sequen
     read = [place for place in places if not place.unread]
     if not read:
         return []
-    since, until = max(place.begun for place in read), min(place.ended for place in read) - ONE_MOMENT
-    busy = min(place.busy for place in read) - ONE_MOMENT
-    seen = [
-        _Sighting(number, packet, meaning)
+    since, until = max(place.begun for place in read), min(place.ended for place in read) - MAX_TRANSIT_TIME
+    busy = min(place.busy for place in read) - MAX_TRANSIT_TIME
+    sightings = [
+        _Sighting(number, packet, kind)
         for number, place in enumerate(places)
         for packet in place.packets
-        if (meaning := read_packet(packet, legs))
+        if (kind := read_packet(packet, legs))
     ]
-    packets = [_sort_sightings(same) for same in _group_sightings(seen)]
+    packets = [_sort_sightings(same) for same in _group_sightings(sightings)]
     timely = [
         same
         for same in packets
-        if since < same[0].packet.at < (busy if same[0].meaning.what in (DATA, DATAGRAM) else until)
+        if since < same[0].packet.at < (busy if same[0].kind.what in (DATA, DATAGRAM) else until)
     ]
     if packets and not timely:
         return ["The captures did not overlap, because one host was busy. Try again."]
@@ -132,36 +132,37 @@ def tell_packets(places: Sequence[HostCapture], legs: Collection[Leg]) -> Sequen
     for same in timely:
         sent[_describe_packet(places, same)] += _list_send_times(same)
     rows = [
-        (well, min(times), f"{what}{_count_times(times)}. It {where}") for (well, what, where), times in sent.items()
+        (healthy, min(times), f"{what}{_count_times(times)}. It {where}")
+        for (healthy, what, where), times in sent.items()
     ]
-    rows += [(False, at, words) for at, words in _find_silent_neighbours(places, seen)]
+    rows += [(False, at, words) for at, words in _find_silent_neighbours(places, sightings)]
     if not rows:
         return ["No packets were captured" + ("." if places[0].unread else f": none left {places[0].name}.")]
     begun = min(at for _, at, _ in rows)
     lines = [f"{(at - begun) / 1e9:.1f} s: {words}." for _, at, words in sorted(rows)]
-    return [*lines[:MOST_LINES], *_find_silent_servers(places, [one for one in seen if one.packet.at < until])]
+    return [*lines[:MAX_LINES], *_find_silent_servers(places, [one for one in sightings if one.packet.at < until])]
 
 
-def _group_sightings(seen: Sequence[_Sighting]) -> Iterator[Sequence[_Sighting]]:
+def _group_sightings(sightings: Sequence[_Sighting]) -> Iterator[Sequence[_Sighting]]:
     """All sightings of each relevant packet."""
     same: dict[tuple[object, ...], list[_Sighting]] = defaultdict(list)
-    opened = {one.meaning.opens for one in seen if one.meaning.what == CONNECT}
-    for one in seen:
-        ends = one.meaning.what == REFUSE and one.meaning.forth  # netdiag ends its own connections so
-        late = one.meaning.what == ACCEPT and opened and one.meaning.opens not in opened  # of an earlier attempt
-        if one.meaning.what in (CONNECT, ACCEPT, REFUSE, DATAGRAM, ERROR) and not ends and not late:
-            same[one.meaning.key].append(one)
+    opened = {one.kind.opens for one in sightings if one.kind.what == CONNECT}
+    for one in sightings:
+        ends = one.kind.what == REFUSE and one.kind.forth  # netdiag ends its own connections so
+        late = one.kind.what == ACCEPT and opened and one.kind.opens not in opened  # of an earlier attempt
+        if one.kind.what in (CONNECT, ACCEPT, REFUSE, DATAGRAM, ERROR) and not ends and not late:
+            same[one.kind.key].append(one)
     yield from same.values()
     # interfaces join and split segments: a packet was seen where one with its first byte was
-    data = sorted((one for one in seen if one.meaning.what == DATA), key=lambda one: -len(one.meaning.data))
-    firsts = dict.fromkeys((one.meaning.forth, one.meaning.data.start) for one in data)
-    for forth, first in list(firsts)[:MOST_DATA]:
-        yield [one for one in data if one.meaning.forth == forth and first in one.meaning.data]
+    data = sorted((one for one in sightings if one.kind.what == DATA), key=lambda one: -len(one.kind.data))
+    firsts = dict.fromkeys((one.kind.forth, one.kind.data.start) for one in data)
+    for forth, first in list(firsts)[:MAX_DATA_PACKETS]:
+        yield [one for one in data if one.kind.forth == forth and first in one.kind.data]
 
 
 def _sort_sightings(same: Sequence[_Sighting]) -> Sequence[_Sighting]:
     """The sightings of a packet from its sender on."""
-    return sorted(same, key=lambda one: (one.place if one.meaning.forth else -one.place, one.packet.at))
+    return sorted(same, key=lambda one: (one.place if one.kind.forth else -one.place, one.packet.at))
 
 
 def _list_send_times(same: Sequence[_Sighting]) -> Sequence[int]:
@@ -177,21 +178,21 @@ def _list_send_times(same: Sequence[_Sighting]) -> Sequence[int]:
 def _describe_packet(places: Sequence[HostCapture], same: Sequence[_Sighting]) -> tuple[bool, str, str]:
     """Whether a packet is as it should be, what it is and who sends it, and where it was last seen."""
     first, last = same[0], same[-1]
-    begin, end, meaning = places[first.place], places[last.place], first.meaning
-    if meaning.what == ERROR:
-        what = meaning.detail
+    begin, end, kind = places[first.place], places[last.place], first.kind
+    if kind.what == ERROR:
+        what = kind.detail
     elif first.packet.sent:
-        what = f"{begin.name} sends {meaning.what}"
+        what = f"{begin.name} sends {kind.what}"
     else:
-        what = f"{meaning.what} arrives at {begin.name} on {first.packet.card}"
-    arrives = end.role is Role.SERVER if meaning.forth else last.place == 0
+        what = f"{kind.what} arrives at {begin.name} on {first.packet.card}"
+    arrives = end.role is Role.SERVER if kind.forth else last.place == 0
     if arrives and not last.packet.sent:
-        return meaning.what not in (ERROR, REFUSE), what, f"arrives at {end.name}"
+        return kind.what not in (ERROR, REFUSE), what, f"arrives at {end.name}"
     if not last.packet.sent:
         return False, what, f"arrives at {end.name} on {last.packet.card}, and is not seen after that"
     where = f"leaves {end.name} on {last.packet.card}"
-    following = places[last.place + 1 :] if meaning.forth else places[: last.place][::-1]
-    if end.role is not Role.DIRECTOR or not meaning.forth:
+    following = places[last.place + 1 :] if kind.forth else places[: last.place][::-1]
+    if end.role is not Role.DIRECTOR or not kind.forth:
         following = following[:1]
     if unread := " and ".join(place.name for place in following if place.unread):
         return False, what, f"{where}; there is no capture from {unread}"
@@ -203,21 +204,25 @@ def _count_times(times: Sequence[int]) -> str:
     return f" {len(times)} times" if len(times) > 1 else ""
 
 
-def _find_silent_neighbours(places: Sequence[HostCapture], seen: Sequence[_Sighting]) -> Iterator[tuple[int, str]]:
+def _find_silent_neighbours(places: Sequence[HostCapture], sightings: Sequence[_Sighting]) -> Iterator[tuple[int, str]]:
     """Next hops that do not answer ARP or neighbour solicitations."""
     asked: dict[tuple[int, str], list[int]] = defaultdict(list)
-    for one in seen:
-        if one.meaning.what == ASK and one.packet.sent:
-            asked[one.place, one.meaning.detail].append(one.packet.at)
-    answered = {(one.place, one.meaning.detail) for one in seen if one.meaning.what == TELL and not one.packet.sent}
+    for one in sightings:
+        if one.kind.what == NEIGHBOR_REQUEST and one.packet.sent:
+            asked[one.place, one.kind.detail].append(one.packet.at)
+    answered = {
+        (one.place, one.kind.detail) for one in sightings if one.kind.what == NEIGHBOR_REPLY and not one.packet.sent
+    }
     for (place, hop), times in asked.items():
         if (place, hop) not in answered:
             yield min(times), f"{places[place].name} tries{_count_times(times)} to resolve {hop} and gets no reply"
 
 
-def _find_silent_servers(places: Sequence[HostCapture], seen: Sequence[_Sighting]) -> Iterator[str]:
+def _find_silent_servers(places: Sequence[HostCapture], sightings: Sequence[_Sighting]) -> Iterator[str]:
     """Servers that get packets and send none."""
     for number, place in enumerate(places):
-        here = [one for one in seen if one.place == number and one.meaning.what not in (ASK, TELL)]
-        if place.role is Role.SERVER and here and all(one.meaning.forth for one in here):
+        here = [
+            one for one in sightings if one.place == number and one.kind.what not in (NEIGHBOR_REQUEST, NEIGHBOR_REPLY)
+        ]
+        if place.role is Role.SERVER and here and all(one.kind.forth for one in here):
             yield f"{place.name} sends no reply."

@@ -12,7 +12,7 @@ from bot.core.text import sanitize_text
 SECTION = "reach"
 KEYS = ("from", "to", "udp")
 PLAYBOOK, BROKEN = "expected-paths", "expected-path-broken"
-MOST_PATHS, MOST_FROM_ONE_HOST = 1_000, 32
+MAX_PATHS, MAX_PATHS_PER_HOST = 1_000, 32
 """More would keep a sweep busy for longer than its hosts."""
 EXAMPLE = '{from: role=web, to: "db-1:5432"}'
 
@@ -58,11 +58,11 @@ def check_expected_paths(written: Any, inventory: Inventory) -> Iterator[tuple[E
 
 def _check_number(begins: Mapping[str, Collection[PathQuestion]]) -> str:
     total = sum(map(len, begins.values()))
-    if total > MOST_PATHS:
+    if total > MAX_PATHS:
         remedy = "select fewer hosts, such as one per role"
-        return f"{total:,} paths in total exceed the limit of {MOST_PATHS:,}; {remedy}"
-    busy = next((host for host, questions in begins.items() if len(questions) > MOST_FROM_ONE_HOST), "")
-    return f"more than {MOST_FROM_ONE_HOST} paths start at {busy}; remove some" if busy else ""
+        return f"{total:,} paths in total exceed the limit of {MAX_PATHS:,}; {remedy}"
+    busy = next((host for host, questions in begins.items() if len(questions) > MAX_PATHS_PER_HOST), "")
+    return f"more than {MAX_PATHS_PER_HOST} paths start at {busy}; remove some" if busy else ""
 
 
 def _check_entry(entry: Any, inventory: Inventory) -> Iterator[tuple[EntryPlace, str]]:

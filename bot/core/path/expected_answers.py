@@ -17,16 +17,16 @@ def add_answer(finding: Finding, host: str, answer: PathReport) -> Finding:
         return finding.model_copy(update={"summary": f"{finding.summary}. A retry succeeded"})
     if answer.status not in (PathStatus.BROKEN, PathStatus.SLOW) or cause is None or (where is None and not own):
         return finding
-    told = f"{where}: {cause.summary}" if where else cause.summary
+    reason = f"{where}: {cause.summary}" if where else cause.summary
     summary = answer.summary.removeprefix(f"{host} ")
     if not own:
-        summary = f"{finding.summary}. From {answer.from_}, it fails at {told}"
+        summary = f"{finding.summary}. From {answer.from_}, it fails at {reason}"
     found = locate_cause(answer)
     return finding.model_copy(
         update={
             "summary": summary,
-            "cause": f"{told} {found[1].cause}" if found else finding.cause,
-            "short": told,
+            "cause": f"{reason} {found[1].cause}" if found else finding.cause,
+            "short": reason,
             "evidence": {"broken_at": where or "", **finding.evidence},
             "units": {"broken_at": EvidenceUnit(label="Fails at"), **finding.units},
             "by_hand": find_steps(answer) or finding.by_hand,

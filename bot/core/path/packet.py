@@ -11,7 +11,7 @@ SENT = 4
 """The kernel's type of a packet that its host sends. The others come in."""
 
 SYN, RST, ACK = 2, 4, 16
-CONNECT, ACCEPT, REFUSE, DATA, DATAGRAM, ERROR, ASK, TELL = (
+CONNECT, ACCEPT, REFUSE, DATA, DATAGRAM, ERROR, NEIGHBOR_REQUEST, NEIGHBOR_REPLY = (
     "SYN", "SYN-ACK", "RST", "data", "a datagram", "an error", "asks", "tells"
 )  # fmt: skip
 """What packets are. Others, such as plain acknowledgements, have no name."""
@@ -61,7 +61,7 @@ class CapturedPacket:
 
 
 @dataclass(frozen=True, slots=True)
-class Meaning:
+class PacketKind:
     """What a packet is. `forth` is whether it goes to the server. Equal keys mean the same packet on several hosts."""
 
     what: str
@@ -74,7 +74,7 @@ class Meaning:
     """The initial sequence number of its connection, for a SYN or SYN-ACK."""
 
 
-def read_packet(packet: CapturedPacket, legs: Collection[Leg]) -> Meaning | None:
+def read_packet(packet: CapturedPacket, legs: Collection[Leg]) -> PacketKind | None:
     """What a packet of this connection is. None if its headers are cut or make no sense."""
     try:
         return _read_arp(packet.headers) if packet.ethertype == ARP else _read_ip(packet, legs)
@@ -82,13 +82,15 @@ def read_packet(packet: CapturedPacket, legs: Collection[Leg]) -> Meaning | None
         return None
 
 
-def _read_arp(headers: bytes) -> Meaning:
+def _read_arp(headers: bytes) -> PacketKind:
     asks = headers[7] == 1
     about = headers[24:28] if asks else headers[14:18]
-    return Meaning(ASK if asks else TELL, asks, (headers,), detail=str(ipaddress.ip_address(about)))
+    return PacketKind(
+        NEIGHBOR_REQUEST if asks else NEIGHBOR_REPLY, asks, (headers,), detail=str(ipaddress.ip_address(about))
+    )
 
 
-def _read_ip(packet: CapturedPacket, legs: Collection[Leg]) -> Meaning | None:
+def _read_ip(packet: CapturedPacket, legs: Collection[Leg]) -> PacketKind | None:
     headers = packet.headers
     source, to, protocol, rest, ident = _split_ip(headers)
     if protocol in (1, 58):
@@ -101,14 +103,14 @@ def _read_ip(packet: CapturedPacket, legs: Collection[Leg]) -> Meaning | None:
         return None
     if protocol == UDP:
         length = int.from_bytes(rest[4:6])
-        return Meaning(DATAGRAM, forth, (forth, ident, length))
+        return PacketKind(DATAGRAM, forth, (forth, ident, length))
     sequence, flags = int.from_bytes(rest[4:8]), rest[13]
     payload = packet.length - (len(headers) - len(rest)) - (rest[12] >> 4) * 4
     what = _name_segment(flags, payload)
     data = range(sequence, sequence + payload) if what == DATA else range(0)
     answered = int.from_bytes(rest[8:12])
     opens = {CONNECT: sequence, ACCEPT: (answered - 1) % 2**32}.get(what)
-    return Meaning(what, forth, (forth, what, sequence, answered, ident), data, opens=opens)
+    return PacketKind(what, forth, (forth, what, sequence, answered, ident), data, opens=opens)
 
 
 def _name_segment(flags: int, payload: int) -> str:
@@ -119,16 +121,18 @@ def _name_segment(flags: int, payload: int) -> str:
     return DATA if payload > 0 else ""
 
 
-def _read_icmp(protocol: int, source: str, rest: bytes, legs: Collection[Leg]) -> Meaning | None:
+def _read_icmp(protocol: int, source: str, rest: bytes, legs: Collection[Leg]) -> PacketKind | None:
     kind, code = rest[0], rest[1]
     if protocol == 58 and kind in (135, 136):  # noqa: PLR2004 - a question about a neighbour, and the answer
         asks = kind == 135  # noqa: PLR2004
-        return Meaning(ASK if asks else TELL, asks, (rest,), detail=str(ipaddress.ip_address(rest[8:24])))
+        return PacketKind(
+            NEIGHBOR_REQUEST if asks else NEIGHBOR_REPLY, asks, (rest,), detail=str(ipaddress.ip_address(rest[8:24]))
+        )
     begin, _, _, quoted, ident = _split_ip(rest[8:])
     # an error about a packet to the server goes back
     forth = not any(leg.source == begin and leg.port == int.from_bytes(quoted[2:4]) for leg in legs)
     words = (IPV6_ERRORS if protocol == 58 else ERRORS).get((kind, code), f"ICMP {kind}/{code}")  # noqa: PLR2004
-    return Meaning(ERROR, forth, (source, kind, code, ident, quoted[4:8]), detail=f'{source} sends ICMP "{words}"')
+    return PacketKind(ERROR, forth, (source, kind, code, ident, quoted[4:8]), detail=f'{source} sends ICMP "{words}"')
 
 
 def _split_ip(headers: bytes) -> tuple[str, str, int, bytes, int]:

@@ -10,7 +10,7 @@ from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.hosts.host import Host
 from bot.core.text import sanitize_text
 
-ATTEMPTS, MOST_ATTEMPTS = 6, 30
+ATTEMPTS, MAX_ATTEMPTS = 6, 30
 """Six attempts show a dead half of the servers with a probability of 98 %."""
 MAX_PORT = 65_535
 CAPTURE = "capture"
@@ -96,8 +96,8 @@ def parse_question(
     destination, port = _split_port(end.strip())
     if capture and port is None:
         raise RequestError("a capture needs a port, for example db-1:5432")
-    if not 1 <= attempts <= MOST_ATTEMPTS:
-        raise RequestError(f"the number of attempts must be between 1 and {MOST_ATTEMPTS}, not {attempts}")
+    if not 1 <= attempts <= MAX_ATTEMPTS:
+        raise RequestError(f"the number of attempts must be between 1 and {MAX_ATTEMPTS}, not {attempts}")
     return PathQuestion(host, destination, port, inside, Protocol.UDP if udp else Protocol.TCP, attempts, capture)
 
 

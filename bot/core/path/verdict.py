@@ -17,7 +17,7 @@ SLOW_MS = 900.0
 REACHED = frozenset({"answered", "connected", "closed"})
 """Outcomes of attempts that reached the server."""
 
-WORDS = {
+OUTCOME_TEXTS = {
     "refused": "connection refused",
     "unreachable": "no route to host",
     "silent": "connection timed out",
@@ -29,7 +29,7 @@ WORDS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Tried:
+class AttemptResult:
     """One attempt. `sender` is the source of an ICMP error, if that was not the destination."""
 
     outcome: str
@@ -50,13 +50,15 @@ class Verdict:
     parts: SummaryParts | None = None
 
 
-def judge_path(question: PathQuestion, tried: Sequence[Tried], hops: Sequence[PathHop], *, arrives: bool) -> Verdict:
+def judge_path(
+    question: PathQuestion, tried: Sequence[AttemptResult], hops: Sequence[PathHop], *, arrives: bool
+) -> Verdict:
     """Judge a path by its attempts, or without a port by the findings of its hops.
 
     `arrives` is whether the path was followed to the destination.
     """
-    good = [one.milliseconds for one in tried if one.outcome in REACHED]
-    attempts = PathAttempts(sent=len(tried), answered=len(good), milliseconds=tuple(good))
+    times = [one.milliseconds for one in tried if one.outcome in REACHED]
+    attempts = PathAttempts(sent=len(tried), answered=len(times), milliseconds=tuple(times))
     named = f"{question.begin} reaches {question.end}"
 
     def verdict(
@@ -64,17 +66,15 @@ def judge_path(question: PathQuestion, tried: Sequence[Tried], hops: Sequence[Pa
     ) -> Verdict:
         return Verdict(status, parts.join(), attempts, tuple(hops), where, cause, parts)
 
-    if good and len(good) == len(tried):
+    if times and len(times) == len(tried):
         answered = any(one.outcome == "answered" for one in tried)
-        where, cause, because = _explain(
-            hops, certain=True, despite=Outcome.ANSWERED if answered else Outcome.CONNECTED
-        )
+        where, cause, detail = _explain(hops, certain=True, despite=Outcome.ANSWERED if answered else Outcome.CONNECTED)
         if cause is None and all(one.outcome == "closed" for one in tried):
-            where, cause, because = _explain(hops, certain=False, despite=Outcome.CLOSED)
+            where, cause, detail = _explain(hops, certain=False, despite=Outcome.CLOSED)
         if cause is not None:
             headline = f"{question.begin} connects to {question.end}, but traffic is failing"
-            return verdict(PathStatus.BROKEN, SummaryParts(headline=headline, detail=because), where, cause)
-        if median_high(good) < SLOW_MS:
+            return verdict(PathStatus.BROKEN, SummaryParts(headline=headline, detail=detail), where, cause)
+        if median_high(times) < SLOW_MS:
             separator, detail = (
                 (", ", _describe_success(tried))
                 if answered
@@ -83,13 +83,13 @@ def judge_path(question: PathQuestion, tried: Sequence[Tried], hops: Sequence[Pa
             parts = SummaryParts(headline=named, detail=detail, after_change=f"{named} now", separator=separator)
             shown = tuple(hop.model_copy(update={"state": _state_when_passing(hop)}) for hop in hops)
             return replace(verdict(PathStatus.OK, parts), hops=shown)
-        where, cause, because = _explain(hops, certain=False)
-        slow = f"but only after about {_say_seconds(median_high(good))}"
-        detail = because or "the first SYN is being lost"
+        where, cause, detail = _explain(hops, certain=False)
+        slow = f"but only after about {_format_seconds(median_high(times))}"
+        detail = detail or "the first SYN is being lost"
         parts = SummaryParts(headline=f"{named}, {slow}", detail=detail, after_change=f"{named} now, {slow}")
         return verdict(PathStatus.SLOW, parts, where, cause)
     got_response = any(one.outcome != "sent" for one in tried)
-    where, cause, because = _explain(hops if tried else _ignore_sources(hops), certain=not got_response)
+    where, cause, detail = _explain(hops if tried else _ignore_sources(hops), certain=not got_response)
     if cause is None and not got_response:
         if question.port is None and arrives and all(map(_would_pass, hops)):
             detail = "according to the routes and firewall rules; nothing was sent"
@@ -102,19 +102,21 @@ def judge_path(question: PathQuestion, tried: Sequence[Tried], hops: Sequence[Pa
             PathStatus.UNKNOWN, SummaryParts(headline=headline, detail=detail, after_change=f"{headline} now")
         )
     if cause is None:
-        word = Counter(one.outcome for one in tried if one.outcome not in REACHED).most_common(1)[0][0]
-        sender = next((f" (ICMP error from {one.sender})" for one in tried if one.outcome == word and one.sender), "")
-        cause = PathCause(id=f"path-{word.replace(' ', '-')}", summary=WORDS.get(word, word) + sender)
-        because = cause.summary
-    if good:
+        outcome = Counter(one.outcome for one in tried if one.outcome not in REACHED).most_common(1)[0][0]
+        sender = next(
+            (f" (ICMP error from {one.sender})" for one in tried if one.outcome == outcome and one.sender), ""
+        )
+        cause = PathCause(id=f"path-{outcome.replace(' ', '-')}", summary=OUTCOME_TEXTS.get(outcome, outcome) + sender)
+        detail = cause.summary
+    if times:
         headline = (
-            f"{len(tried) - len(good)} of {len(tried)} connections from {question.begin} to {question.end} failed"
+            f"{len(tried) - len(times)} of {len(tried)} connections from {question.begin} to {question.end} failed"
         )
         still = ""
     else:
         headline = f"{question.begin} cannot reach {question.end}"
         still = f"{question.begin} still cannot reach {question.end}"
-    return verdict(PathStatus.BROKEN, SummaryParts(headline=headline, detail=because, after_change=still), where, cause)
+    return verdict(PathStatus.BROKEN, SummaryParts(headline=headline, detail=detail, after_change=still), where, cause)
 
 
 def _explain(
@@ -129,7 +131,7 @@ def _explain(
     return where.host, cause, words
 
 
-def can_cause(finding: Finding, tried: Sequence[Tried]) -> bool:
+def can_cause(finding: Finding, tried: Sequence[AttemptResult]) -> bool:
     """Whether a finding agrees with the outcome of the attempts."""
     outcomes = {one.outcome for one in tried}
     if finding.playbook != PLAYBOOK:
@@ -164,12 +166,12 @@ def _describe_nat_caveat(hops: Sequence[PathHop]) -> str:
     return f"{hop.host} {finding.summary}, unless an earlier hop masquerades the source" if hop and finding else ""
 
 
-def _describe_success(tried: Sequence[Tried]) -> str:
+def _describe_success(tried: Sequence[AttemptResult]) -> str:
     took = median_high(one.milliseconds for one in tried)
     late = [one.milliseconds for one in tried if one.milliseconds >= SLOW_MS]
-    but = f", {len(late)} of them only after about {_say_seconds(max(late))}" if late else ""
+    but = f", {len(late)} of them only after about {_format_seconds(max(late))}" if late else ""
     return f"{len(tried)} of {len(tried)} attempts, {f'{took:.0f} ms' if took >= 1 else 'under 1 ms'}{but}"
 
 
-def _say_seconds(milliseconds: float) -> str:
+def _format_seconds(milliseconds: float) -> str:
     return format_exact_duration(round(milliseconds / 1000))

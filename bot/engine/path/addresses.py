@@ -10,15 +10,15 @@ from bot.core.path.question import is_address
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import VisitResult
 from bot.engine.diagnosis.observe import Observer, visit_hosts
-from bot.engine.path.owners import AddressOwners, Spot
+from bot.engine.path.owners import AddressOwners, NamespaceRef
 from bot.engine.ports.clock import Clock
 from bot.probes.host_addresses import HostAddressesFacts
 
-KEEP = timedelta(minutes=10)
+CACHE_TTL = timedelta(minutes=10)
 """How long answers are cached. A cached owner is verified again, unless its MAC address still matches."""
-MOST_ASKED = 256
+MAX_QUERIED_HOSTS = 256
 """Hosts that are asked for one question beyond the likely ones."""
-BATCHES = (16, MOST_ASKED)
+BATCHES = (16, MAX_QUERIED_HOSTS)
 """The next hop is usually among the nearest addresses, so a small batch comes first."""
 
 
@@ -29,7 +29,7 @@ class AddressBook:
     told: dict[str, tuple[datetime, HostAddressesFacts]] = field(default_factory=dict)
 
     def find_recent(self, now: datetime) -> Mapping[str, HostAddressesFacts]:
-        self.told = {host: (when, facts) for host, (when, facts) in self.told.items() if now - when < KEEP}
+        self.told = {host: (when, facts) for host, (when, facts) in self.told.items() if now - when < CACHE_TTL}
         return {host: facts for host, (_, facts) in self.told.items()}
 
 
@@ -46,18 +46,18 @@ class OwnerSearch:
     failures: dict[str, HostFailure] = field(default_factory=dict)
     unread: list[str] = field(default_factory=list)
     """Why the addresses of some hosts are unknown."""
-    _heard: dict[str, HostAddressesFacts] = field(default_factory=dict)
+    _answers: dict[str, HostAddressesFacts] = field(default_factory=dict)
     _asked: set[str] = field(default_factory=set)
 
     async def ask(self, hosts: Sequence[Host]) -> None:
         """Ask hosts for their addresses, each once."""
 
-        async def each(host: Host, seen: VisitResult) -> None:
-            if isinstance(seen, HostFailure):
-                self.failures[host.name] = seen
-            facts = Unknown(seen.reason) if isinstance(seen, HostFailure) else seen.facts("host_addresses")
+        async def each(host: Host, visit: VisitResult) -> None:
+            if isinstance(visit, HostFailure):
+                self.failures[host.name] = visit
+            facts = Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts("host_addresses")
             if isinstance(facts, HostAddressesFacts):
-                self._heard[host.name] = facts
+                self._answers[host.name] = facts
                 self.book.told[host.name] = self.clock.now(), facts
             elif isinstance(facts, Unknown):
                 self.unread.append(f"{host.name}: {facts.reason}")
@@ -67,35 +67,37 @@ class OwnerSearch:
             self._asked.update(host.name for host in new)
             quick = replace(self.observer, window=0.02)
             await visit_hosts(quick, new, ["host_addresses"], at_once=self.at_once, each=each)
-            self.owners = AddressOwners.of(self._heard)
+            self.owners = AddressOwners.of(self._answers)
 
-    async def find(self, address: str, mac: str, here: Spot) -> tuple[Spot, str] | None:
+    async def find(self, address: str, mac: str, here: NamespaceRef) -> tuple[NamespaceRef, str] | None:
         """The owner of a next hop and its interface ("" if unknown). None if no reachable host has it."""
         # netdiag connects to this address over SSH, so its current owner answers
         if named := next((host for host in self.hosts.values() if host.address == address), None):
-            return Spot(named.name), ""
+            return NamespaceRef(named.name), ""
         found = await self._search(address, mac, here)
         if found and found[0].pid:
             # A container can be a host of the inventory too. If it is given by name, only its own answer shows that.
             for name, facts in self.book.find_recent(self.clock.now()).items():
                 own = facts.namespaces.get(found[0].netns)
                 if name in self.hosts and own and not own.pid and address in own.addresses:
-                    return Spot(name), ""
+                    return NamespaceRef(name), ""
         return found
 
-    async def _search(self, address: str, mac: str, here: Spot) -> tuple[Spot, str] | None:
+    async def _search(self, address: str, mac: str, here: NamespaceRef) -> tuple[NamespaceRef, str] | None:
         if found := self.owners.of_next_hop(address, mac, here):
             return found
         recent = self.book.find_recent(self.clock.now())
         if mac and (known := AddressOwners.of(recent).cards.get(mac, ())) and len(known) == 1:
             return known[0]
-        had = [self.hosts[name] for name, facts in recent.items() if name in self.hosts and _has(facts, address)]
-        await self.ask(had)
+        previous_owners = [
+            self.hosts[name] for name, facts in recent.items() if name in self.hosts and _has(facts, address)
+        ]
+        await self.ask(previous_owners)
         if found := self.owners.of_next_hop(address, mac, here):
             return found
         # if the address has moved, those that did not have it may have it now
-        others = sorted(self._list_others({} if had else recent), key=_measure_distance(address))
-        capacity = max(0, MOST_ASKED - len(self._asked))
+        others = sorted(self._list_others({} if previous_owners else recent), key=_measure_distance(address))
+        capacity = max(0, MAX_QUERIED_HOSTS - len(self._asked))
         for size in BATCHES:
             await self.ask(others[: min(size, capacity)])
             if found := self.owners.of_next_hop(address, mac, here):
@@ -105,13 +107,13 @@ class OwnerSearch:
     async def list_addresses(self, name: str, address: str) -> set[str]:
         """The addresses that a name should lead to: those of the host with this name, or `address` if a host has it."""
         if name not in self.hosts:
-            return {address} if await self.find(address, "", Spot("")) else set()
+            return {address} if await self.find(address, "", NamespaceRef("")) else set()
         if self.hosts[name].address == address:
             return {address}
         await self.ask([self.hosts[name]])
-        if name not in self._heard:  # there is no evidence that the address is wrong
+        if name not in self._answers:  # there is no evidence that the address is wrong
             return {address}
-        spaces = self._heard[name].namespaces.values()
+        spaces = self._answers[name].namespaces.values()
         listed = filter(is_address, [self.hosts[name].address])  # the inventory may give the host by name
         return {*listed, *(one for space in spaces for one in space.addresses)}
 

@@ -24,18 +24,18 @@ from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.snapshot import ProbeOutcome, VisitResult
 from bot.engine.diagnosis.run import PlannedRun, record_path
 from bot.engine.path.follow import FlowFollower
+from bot.engine.path.inspector import SHORT_WINDOW
 from bot.engine.path.service import PathService
-from bot.engine.path.stops import QUICK
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import FleetHistory, Journal, JournalDown
 from bot.probes.expected_paths import PROBE, ExpectedPath, ExpectedPathsFacts, ask_for_paths
 
 HOSTS_AT_ONCE = 8
 """Hosts that try their paths at the same time: they may all expect the same server."""
-MOST_TRACED, TRACED_AT_ONCE = 8, 2
+MAX_TRACED, TRACED_AT_ONCE = 8, 2
 """Destinations that are traced in one run."""
 CONNECT_TIME = "path-connect-time"
-SLOW_FROM = 50.0
+MIN_SLOW_MS = 50.0
 """Milliseconds below which no connection is slow, so that its history is not read."""
 
 
@@ -75,32 +75,32 @@ class ExpectedPaths:
     async def look(self, host: Host, names: Sequence[str]) -> VisitResult:
         """Visit a host. If the probe of expected paths is wanted, test them afterwards."""
         others = [name for name in names if name != PROBE.name]
-        seen = await self.service.observer.look(host, others)
-        if len(others) == len(names) or isinstance(seen, HostFailure):
-            return seen
-        return replace(seen, outcomes={**seen.outcomes, PROBE.name: await self._try(host)})
+        visit = await self.service.observer.look(host, others)
+        if len(others) == len(names) or isinstance(visit, HostFailure):
+            return visit
+        return replace(visit, outcomes={**visit.outcomes, PROBE.name: await self._try(host)})
 
     async def look_again(self, host: Host, variant: Probe[Any]) -> VisitResult:
         return await self.service.observer.look_again(host, variant)
 
     async def _try(self, host: Host) -> ProbeOutcome:
-        places = [
+        destinations = [
             (question.end, self._find_address(question.destination), question.port or 0, question.protocol)
             for question in self.questions.get(host.name, ())
         ]
-        if not places:
+        if not destinations:
             return (ExpectedPathsFacts(paths=[]),)
-        probe = ask_for_paths(PROBE, places)
+        probe = ask_for_paths(PROBE, destinations)
         async with self.trying:
-            seen = await replace(self.service.observer, window=QUICK, probes={PROBE.name: probe}).look(
+            visit = await replace(self.service.observer, window=SHORT_WINDOW, probes={PROBE.name: probe}).look(
                 host, [PROBE.name]
             )
-        facts = Unknown(seen.reason) if isinstance(seen, HostFailure) else seen.facts(PROBE.name)
-        tried = {path.to: path for path in facts.paths} if isinstance(facts, ExpectedPathsFacts) else {}
-        if not all(to in tried for to, *_ in places):
+        facts = Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts(PROBE.name)
+        results = {path.to: path for path in facts.paths} if isinstance(facts, ExpectedPathsFacts) else {}
+        if not all(to in results for to, *_ in destinations):
             reason = facts.reason if isinstance(facts, Unknown) else "some are missing from the host's output"
             return Unknown(f"the expected paths were not tested: {reason}")
-        return (ExpectedPathsFacts(paths=[await self._add_usual_time(host, tried[to]) for to, *_ in places]),)
+        return (ExpectedPathsFacts(paths=[await self._add_usual_time(host, results[to]) for to, *_ in destinations]),)
 
     def _find_address(self, destination: str) -> str:
         named = self.service.inventory.hosts.get(destination)
@@ -108,7 +108,7 @@ class ExpectedPaths:
 
     async def _add_usual_time(self, host: Host, path: ExpectedPath) -> ExpectedPath:
         """Add how long a connection usually takes, if this one may be slow."""
-        if self.history is None or path.milliseconds is None or path.milliseconds < SLOW_FROM:
+        if self.history is None or path.milliseconds is None or path.milliseconds < MIN_SLOW_MS:
             return path
         now = self.clock.now()
         key = Measure(id=CONNECT_TIME, playbook=PLAYBOOK, scope={"to": path.to}, value=0).key
@@ -143,7 +143,7 @@ class ExpectedPaths:
         """Whether and where the path ends. Paths to the same destination share one answer."""
         to = question.end
         async with self.turns[to]:
-            if to not in self.answers and len(self.answers) < MOST_TRACED:
+            if to not in self.answers and len(self.answers) < MAX_TRACED:
                 self.answers[to] = None
                 async with self.tracing:
                     # whoever writes the inventory may name addresses outside it

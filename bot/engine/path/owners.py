@@ -9,7 +9,7 @@ HOST_NAMESPACE = "host"
 
 
 @dataclass(frozen=True, slots=True)
-class Spot:
+class NamespaceRef:
     """A network namespace of a host, by its name. `pid` is a process in it, 0 for the host's own."""
 
     host: str
@@ -27,26 +27,26 @@ class Spot:
 class AddressOwners:
     """The owners of addresses and of hardware addresses. Some addresses have many: each host's container bridge."""
 
-    spots: Mapping[str, Sequence[Spot]] = field(default_factory=dict)
-    cards: Mapping[str, Sequence[tuple[Spot, str]]] = field(default_factory=dict)
+    spots: Mapping[str, Sequence[NamespaceRef]] = field(default_factory=dict)
+    cards: Mapping[str, Sequence[tuple[NamespaceRef, str]]] = field(default_factory=dict)
     """By hardware address: the host and its interface."""
 
     @staticmethod
     def of(seen: Mapping[str, HostAddressesFacts]) -> "AddressOwners":
-        spots: dict[str, list[Spot]] = {}
-        cards: dict[str, list[tuple[Spot, str]]] = {}
+        namespaces: dict[str, list[NamespaceRef]] = {}
+        interfaces: dict[str, list[tuple[NamespaceRef, str]]] = {}
         for host, facts in seen.items():
-            own = Spot(host)
+            own = NamespaceRef(host)
             for netns, space in facts.namespaces.items():
-                spot = Spot(host, space.label, netns, space.pid)
-                own = spot if not space.pid else own
+                namespace = NamespaceRef(host, space.label, netns, space.pid)
+                own = namespace if not space.pid else own
                 for address in space.addresses:
-                    spots.setdefault(address, []).append(spot)
+                    namespaces.setdefault(address, []).append(namespace)
             for interface, mac in facts.cards.items():
-                cards.setdefault(mac, []).append((own, interface))
-        return AddressOwners(spots, cards)
+                interfaces.setdefault(mac, []).append((own, interface))
+        return AddressOwners(namespaces, interfaces)
 
-    def of_next_hop(self, address: str, mac: str, here: Spot) -> tuple[Spot, str] | None:
+    def of_next_hop(self, address: str, mac: str, here: NamespaceRef) -> tuple[NamespaceRef, str] | None:
         """The owner of a next hop and its interface ("" if unknown). None if it is not in the inventory.
 
         The hardware address decides, because a shared address may have moved. Without it, an address that several hosts
@@ -55,18 +55,22 @@ class AddressOwners:
         if len(owners := self.cards.get(mac, ())) == 1:
             return owners[0]
         found = self.spots.get(address, ())
-        near = [spot for spot in found if spot.host == here.host and spot != here]
+        near = [namespace for namespace in found if namespace.host == here.host and namespace != here]
         if near or len(found) == 1:
             return (near or found)[0], ""
         return None
 
-    def on_host(self, host: str) -> Sequence[Spot]:
+    def on_host(self, host: str) -> Sequence[NamespaceRef]:
         """The namespaces of a host that have addresses."""
-        return tuple(dict.fromkeys(spot for spots in self.spots.values() for spot in spots if spot.host == host))
+        return tuple(
+            dict.fromkeys(
+                namespace for namespaces in self.spots.values() for namespace in namespaces if namespace.host == host
+            )
+        )
 
-    def inside(self, host: str, name: str) -> Spot | None:
+    def inside(self, host: str, name: str) -> NamespaceRef | None:
         """The namespace of a pod, container or service on a host, by its label or a unique part of it."""
         known = self.on_host(host)
-        exact = [spot for spot in known if spot.label == name]
-        near = exact or [spot for spot in known if name in spot.label]
+        exact = [namespace for namespace in known if namespace.label == name]
+        near = exact or [namespace for namespace in known if name in namespace.label]
         return near[0] if len(near) == 1 else None

@@ -10,7 +10,7 @@ from bot.core.hosts.host import Host, Inventory
 from bot.core.live_mapping import pin
 from bot.core.path.answer import HopState, PathReport, PathStatus
 from bot.core.path.flow import Flow
-from bot.core.path.question import MOST_ATTEMPTS, ObservedFlow, PathQuestion, is_address, locate_host
+from bot.core.path.question import MAX_ATTEMPTS, ObservedFlow, PathQuestion, is_address, locate_host
 from bot.core.path.verdict import judge_path
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
@@ -23,12 +23,12 @@ from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.run import new_run_id
 from bot.engine.path.addresses import AddressBook, OwnerSearch
 from bot.engine.path.ahead import try_and_read_ahead
-from bot.engine.path.capture import capture_headers
+from bot.engine.path.capture import capture_path
 from bot.engine.path.compare import list_observations
 from bot.engine.path.explain import investigate
-from bot.engine.path.owners import AddressOwners, Spot
-from bot.engine.path.stops import DNS_PORT, UNASKED, FlowReader, Stop, list_tried
-from bot.engine.path.way import Step, Way, find_way
+from bot.engine.path.inspector import DNS_PORT, NOT_REQUESTED, HopInspector, InspectedHop, list_results
+from bot.engine.path.network_path import NetworkPath, RouteStep, find_path
+from bot.engine.path.owners import AddressOwners, NamespaceRef
 from bot.engine.ports.clock import Clock
 from bot.probes.flow_attempts import KNOCKS, Attempt, Comparison, FlowAttemptsFacts
 from bot.probes.flow_capture import SECONDS
@@ -67,10 +67,10 @@ class PathService:
 
         `may_leave` says whether the actor may test connections to addresses outside the inventory.
         """
-        run, begun = new_run_id(self.clock), self.clock.now()
+        run, started = new_run_id(self.clock), self.clock.now()
         if self.observer.kubernetes:
             question = await self.observer.kubernetes.resolve_question(question)
-        routes: dict[Spot, str] = {}
+        routes: dict[NamespaceRef, str] = {}
         progress = RunProgress(run, 0, 4 if question.capture else 3, "")
 
         def report(phase: int, say: str) -> None:
@@ -78,54 +78,58 @@ class PathService:
             progress = replace(progress, done=phase, say=say, hops=tuple(routes.values()))
             tell(progress)
 
-        def add_hop(spot: Spot, summary: str) -> None:
-            routes.setdefault(spot, sanitize_text(f"{spot.name}: {summary}", 200))
+        def add_hop(namespace: NamespaceRef, summary: str) -> None:
+            routes.setdefault(namespace, sanitize_text(f"{namespace.name}: {summary}", 200))
             report(progress.done, progress.say)
 
         report(0, f"finding the path to {question.end}")
         hosts = pin(self.inventory.hosts)
         search = OwnerSearch(hosts, self.observer, self.clock, self.book, self.concurrency)
-        reader = FlowReader(hosts, pin(self.playbooks), self.observer, self.clock, on_route=add_hop)
-        way = await self._find_way(question, search, reader, may_leave)
-        first = way.steps[0]
+        inspector = HopInspector(hosts, pin(self.playbooks), self.observer, self.clock, on_route=add_hop)
+        path = await self._find_path(question, search, inspector, may_leave)
+        first = path.steps[0]
         found = isinstance(first.route, FlowRouteFacts) and first.route.addresses
-        tries = question.attempts if question.port and found else 0
-        limit = await reader.find_rate_limit(way.steps) if tries else None
+        count = question.attempts if question.port and found else 0
+        limit = await inspector.find_rate_limit(path.steps) if count else None
         # the application's own connections count against the limit too
-        budget = MOST_ATTEMPTS + KNOCKS + 2 if limit is None else max(1, limit // 4)
-        if question.port == SSH_PORT and way.gaps:  # a server that cannot be read often has `ufw limit` or fail2ban
+        budget = MAX_ATTEMPTS + KNOCKS + 2 if limit is None else max(1, limit // 4)
+        if question.port == SSH_PORT and path.gaps:  # a server that cannot be read often has `ufw limit` or fail2ban
             budget = min(budget, 2)
-        tries = min(tries, budget)
-        report(1, f"trying {tries} connections" if tries else "inspecting the hosts on the path")
-        told: FlowAttemptsFacts | Unknown
+        count = min(count, budget)
+        report(1, f"trying {count} connections" if count else "inspecting the hosts on the path")
+        attempts: FlowAttemptsFacts | Unknown
         if question.observed:
-            told, spare = await _observe_attempts(reader, first, question.observed, tries if limit is None else 0)
+            attempts, remaining = await _observe_attempts(
+                inspector, first, question.observed, count if limit is None else 0
+            )
         else:
-            told, spare = await try_and_read_ahead(reader, search, way.steps, tries), budget - tries
-        report(2, f"inspecting {len(way.steps)} hosts")
-        way, stops = await investigate(
-            reader, search, way, told, whole=question.capture, spare=spare, may_leave=may_leave
+            attempts, remaining = await try_and_read_ahead(inspector, search, path.steps, count), budget - count
+        report(2, f"inspecting {len(path.steps)} hosts")
+        path, hops = await investigate(
+            inspector, search, path, attempts, inspect_all=question.capture, budget=remaining, may_leave=may_leave
         )
-        hops = [stop.hop for stop in stops]
-        end = way.steps[-1].route
+        hop_results = [hop.result for hop in hops]
+        last_route = path.steps[-1].route
         verdict = judge_path(
             question,
-            list_tried(told),
-            hops,
-            arrives=not way.gaps and isinstance(end, FlowRouteFacts) and end.forth.outcome == "local",
+            list_results(attempts),
+            hop_results,
+            arrives=not path.gaps and isinstance(last_route, FlowRouteFacts) and last_route.forth.outcome == "local",
         )
-        unknown = [f"no connection could be tested: {told.reason}"] if tries and isinstance(told, Unknown) else []
-        if way.gaps or verdict.status is not PathStatus.OK:
-            unknown += [*way.gaps, *search.list_doubts(gaps=bool(way.gaps))]
+        unknown = (
+            [f"no connection could be tested: {attempts.reason}"] if count and isinstance(attempts, Unknown) else []
+        )
+        if path.gaps or verdict.status is not PathStatus.OK:
+            unknown += [*path.gaps, *search.list_doubts(gaps=bool(path.gaps))]
         capture = None
         if question.capture and found:
             report(3, f"capturing headers for up to {SECONDS} seconds")
-            capture = await capture_headers(reader, way, question)
+            capture = await capture_path(inspector, path, question)
         unexplained = verdict.status is PathStatus.BROKEN and verdict.broken_at is None
         return PathReport(
             run=run,
-            started=format_timestamp(begun),
-            seconds=round((self.clock.now() - begun).total_seconds(), 3),
+            started=format_timestamp(started),
+            seconds=round((self.clock.now() - started).total_seconds(), 3),
             asker=actor.key,
             from_=question.begin,
             to=question.end,
@@ -139,50 +143,50 @@ class PathService:
             cause=verdict.cause,
             unknown=tuple(unknown),
             capture=capture,
-            observations=tuple(list_observations(stops)) if unexplained else (),
-            next_step=_suggest_capture(stops) if unexplained else None,
-            failures={**search.failures, **reader.failures},
+            observations=tuple(list_observations(hops)) if unexplained else (),
+            next_step=_suggest_capture(hops) if unexplained else None,
+            failures={**search.failures, **inspector.failures},
         )
 
-    async def _find_way(
-        self, question: PathQuestion, search: OwnerSearch, reader: FlowReader, may_leave: Callable[[], bool]
-    ) -> Way:
+    async def _find_path(
+        self, question: PathQuestion, search: OwnerSearch, inspector: HopInspector, may_leave: Callable[[], bool]
+    ) -> NetworkPath:
         host, named = self._host(question.host), self.inventory.hosts.get(question.destination)
-        begin = Spot(host.name)
-        if seen := question.observed:
-            begin = Spot(host.name, question.inside or begin.label, seen.netns, seen.pid)
-            flow = Flow(question.destination, question.port or 0, question.protocol, pid=seen.pid)
-            if seen.direction == "outbound":
-                flow = replace(flow, local=seen.source)
+        origin = NamespaceRef(host.name)
+        if observed := question.observed:
+            origin = NamespaceRef(host.name, question.inside or origin.label, observed.netns, observed.pid)
+            flow = Flow(question.destination, question.port or 0, question.protocol, pid=observed.pid)
+            if observed.direction == "outbound":
+                flow = replace(flow, local=observed.source)
             else:
-                flow = replace(flow, source=seen.source, via=flow.to if seen.direction == "inbound" else "")
+                flow = replace(flow, source=observed.source, via=flow.to if observed.direction == "inbound" else "")
             await search.ask([host])
-            return await find_way(reader.ask_route, search.find, begin, flow)
+            return await find_path(inspector.look_up_route, search.find, origin, flow)
         if question.inside:
             await search.ask([host])
-            begin = _find_pod(host.name, question.inside, search.owners)
+            origin = _find_pod(host.name, question.inside, search.owners)
         to = locate_host(named) if named else question.address or question.destination
         # programs use the name, and it may lead elsewhere than the inventory says; DNS servers are used by address
         name = named.name if named and named != host and question.port != DNS_PORT else ""
-        flow = Flow(to=to, port=question.port or 0, protocol=question.protocol, pid=begin.pid, name=name)
-        way = await find_way(reader.ask_route, search.find, begin, flow)
-        if not question.port or question.address or await self._is_own(way, search) or may_leave():
-            return way
+        flow = Flow(to=to, port=question.port or 0, protocol=question.protocol, pid=origin.pid, name=name)
+        path = await find_path(inspector.look_up_route, search.find, origin, flow)
+        if not question.port or question.address or await self._is_in_inventory(path, search) or may_leave():
+            return path
         if name:
-            way = await find_way(reader.ask_route, search.find, begin, replace(flow, name=""))
-        if not await self._is_own(way, search):
+            path = await find_path(inspector.look_up_route, search.find, origin, replace(flow, name=""))
+        if not await self._is_in_inventory(path, search):
             raise RequestError(
-                f"{way.steps[0].flow.to} is outside the inventory, so only users in policy.yaml may test connections "
+                f"{path.steps[0].flow.to} is outside the inventory, so only users in policy.yaml may test connections "
                 "to it. Omit the port to check the routes without sending anything"
             )
-        return way
+        return path
 
-    async def _is_own(self, way: Way, search: OwnerSearch) -> bool:
+    async def _is_in_inventory(self, path: NetworkPath, search: OwnerSearch) -> bool:
         """Whether the connection goes to an address of the inventory's hosts, or of the host where it begins."""
-        begin, address = way.steps[0].spot, way.steps[0].flow.to
+        origin, address = path.steps[0].namespace, path.steps[0].flow.to
         if not is_address(address) or ipaddress.ip_address(address).is_loopback:
             return True  # a name that does not resolve leads nowhere
-        return await search.find(address, "", begin) is not None
+        return await search.find(address, "", origin) is not None
 
     def _host(self, name: str) -> Host:
         if name not in self.inventory.hosts:
@@ -191,30 +195,30 @@ class PathService:
 
 
 async def _observe_attempts(
-    reader: FlowReader, first: Step, observed: ObservedFlow, tries: int
+    inspector: HopInspector, first: RouteStep, observed: ObservedFlow, count: int
 ) -> tuple[FlowAttemptsFacts, int]:
     """What new connections of a failing flow experience, and how many test connections are left.
 
     If they are what is failing, the application has shown it already, and the test is saved for a comparison.
     """
-    told: FlowAttemptsFacts | Unknown = UNASKED
+    attempts: FlowAttemptsFacts | Unknown = NOT_REQUESTED
     if observed.direction == "outbound" and observed.kind in NEEDS_FRESH_CONNECTION:
-        told, tries = await reader.try_connections(first, tries), 0
-    if isinstance(told, Unknown):
+        attempts, count = await inspector.try_connections(first, count), 0
+    if isinstance(attempts, Unknown):
         outcome = "silent" if observed.direction == "forwarded" else OUTCOMES.get(observed.kind, "silent")
         attempt = Attempt(outcome=outcome, milliseconds=0, sender=observed.rejected_by, source_port=0)
-        told = FlowAttemptsFacts(attempts=[attempt], largest=0, large="")
-    spare = tries if observed.kind == "unanswered" else 0
-    return told.model_copy(update={"compared": Comparison(observed=observed.kind)}), spare
+        attempts = FlowAttemptsFacts(attempts=[attempt], largest=0, large="")
+    remaining = count if observed.kind == "unanswered" else 0
+    return attempts.model_copy(update={"compared": Comparison(observed=observed.kind)}), remaining
 
 
-def _suggest_capture(stops: Sequence[Stop]) -> ManualStep:
-    last = next((stop for stop in reversed(stops) if stop.hop.state is not HopState.UNKNOWN), stops[0])
-    flow, pid = last.step.flow, last.step.spot.pid
+def _suggest_capture(hops: Sequence[InspectedHop]) -> ManualStep:
+    last = next((hop for hop in reversed(hops) if hop.result.state is not HopState.UNKNOWN), hops[0])
+    flow, pid = last.step.flow, last.namespace.pid
     enter = f"nsenter -t {pid} -n " if pid else ""
     return ManualStep(
         say="See whether the packets leave and what comes back. Repeat on the next device to find where they stop",
-        on=last.hop.host,
+        on=last.result.host,
         run=f"{enter}tcpdump -ni any -c 40 {quote(f'icmp or icmp6 or (host {flow.to} and port {flow.port})')}",
     )
 
@@ -225,10 +229,10 @@ class UnknownPlace(RequestError):
     without_host = "the host has no such pod, container or service"
 
 
-def _find_pod(host: str, name: str, owners: AddressOwners) -> Spot:
+def _find_pod(host: str, name: str, owners: AddressOwners) -> NamespaceRef:
     if found := owners.inside(host, name):
         return found
-    labels = [spot.label for spot in owners.on_host(host)]
+    labels = [namespace.label for namespace in owners.on_host(host)]
     shown, fitting = sanitize_text(name, 80), [label for label in labels if name in label]
     if fitting:
         raise UnknownPlace(f'"{shown}" on {host} could be {" or ".join(fitting[:5])}: use the full name')

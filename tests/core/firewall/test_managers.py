@@ -13,7 +13,7 @@ from bot.core.report.report import Finding
 from bot.core.visit.probe import Reading
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.observe import diagnose_host
-from bot.engine.path.stops import UNASKED
+from bot.engine.path.inspector import NOT_REQUESTED
 from bot.probes import flow_route
 from tests.core.firewall.lab import ADDRESSES, Lab, build_lab
 from tests.engine.path.network import playbooks
@@ -34,7 +34,12 @@ def follow_advice(lab: Lab, to: str, verdict: str) -> Finding:
     rules = lab.predict("client", to, 80)
     assert (rules.verdict, lab.connect("client", to, 80, patience=0.1 if verdict == "drop" else 3)) == (verdict,) * 2
     route = flow_route.parse([Reading(lab.run("firewall", ask_about(flow_route.PROBE, flow).script))], {})
-    outcomes = {"flow_route": (route,), "flow_filter": (rules,), "flow_seen": UNASKED, "flow_attempts": UNASKED}
+    outcomes = {
+        "flow_route": (route,),
+        "flow_filter": (rules,),
+        "flow_seen": NOT_REQUESTED,
+        "flow_attempts": NOT_REQUESTED,
+    }
     seen = Snapshot("firewall", datetime.now(UTC), 0.0, "", outcomes)
     (finding,) = diagnose_host(Host(name="firewall", address=to), seen, [playbooks()["path"]], {}).findings
     assert (finding.id, finding.severity) == ("path-filtered", "critical")

@@ -13,7 +13,7 @@ from bot.core.gate.table import PARAMETERS
 from bot.core.hosts.host import Host
 from bot.core.path.flow import Flow, ask_about, join_known
 from bot.core.path.packet_filter import Leg
-from bot.core.path.question import MOST_ATTEMPTS, locate_host, parse_question
+from bot.core.path.question import MAX_ATTEMPTS, locate_host, parse_question
 from bot.core.visit.probe import Probe
 from bot.core.visit.program import list_parameters
 from bot.probes import expected_paths, flow_attempts, flow_capture, flow_route, sysctl_net
@@ -37,7 +37,7 @@ def list_flows() -> Iterator[Flow]:
     for interface in INTERFACES:
         yield Flow("::1", card=interface)
     yield Flow("::1", known=join_known((f"fd00:1111:2222:3333::{number:x}" for number in range(5000)), "::1"))
-    yield Flow("::1", 65_535, "udp", pid=4_194_304, attempts=MOST_ATTEMPTS, together=flow_attempts.KNOCKS, large=1)
+    yield Flow("::1", 65_535, "udp", pid=4_194_304, attempts=MAX_ATTEMPTS, together=flow_attempts.KNOCKS, large=1)
 
 
 def list_probes() -> Iterator[Probe]:

@@ -4,12 +4,12 @@ import pytest
 
 from bot.core.path.answer import PathReport, describe_new_answer, split_summary
 from bot.core.path.question import PathQuestion
-from bot.core.path.verdict import Tried, judge_path
+from bot.core.path.verdict import AttemptResult, judge_path
 
 
 def build_report(*outcomes: str) -> PathReport:
     question = PathQuestion(host="web-1", destination="db-1", port=80)
-    verdict = judge_path(question, [Tried(outcome, 2) for outcome in outcomes], (), arrives=True)
+    verdict = judge_path(question, [AttemptResult(outcome, 2) for outcome in outcomes], (), arrives=True)
     return PathReport(
         run="r1", started="", seconds=1, from_=question.begin, to=question.end, protocol="tcp", status=verdict.status,
         summary=verdict.summary, parts=verdict.parts,

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.core.path.capture import HostCapture, align_clocks, tell_packets
+from bot.core.path.capture import HostCapture, align_clocks, describe_packets
 from bot.core.path.packet import ARP, IPV4, CapturedPacket
 from bot.core.path.packet_filter import Leg
 from bot.core.path.pcapng import write_pcapng
@@ -104,7 +104,7 @@ STORIES = {
 
 @pytest.mark.parametrize(("places", "told"), STORIES.values(), ids=STORIES)
 def test_a_story_says_where_packets_were_last_seen(places: Sequence[HostCapture], told: Sequence[str]) -> None:
-    assert tell_packets(places, LEGS) == told
+    assert describe_packets(places, LEGS) == told
 
 
 def test_what_one_host_did_not_look_at_is_not_lost() -> None:
@@ -117,13 +117,13 @@ def test_what_one_host_did_not_look_at_is_not_lost() -> None:
         "The captures did not overlap, because one host was busy. Try again.": replace(gw, begun=6_000 * MS),
     }
     for told, there in stories.items():
-        assert tell_packets([web, there], LEGS) == [told]
+        assert describe_packets([web, there], LEGS) == [told]
     unread = replace(gw, unread="it has no python3")
-    assert tell_packets([web, unread], LEGS)[0].endswith("there is no capture from gw-1.")
-    assert tell_packets([unread], LEGS) == []
+    assert describe_packets([web, unread], LEGS)[0].endswith("there is no capture from gw-1.")
+    assert describe_packets([unread], LEGS) == []
     web, lb, db = build_way(*CONNECT, [])
     lb, others = replace(lb, role=Role.DIRECTOR), HostCapture("other servers", Role.SERVER, unread="they are too many")
-    assert tell_packets([web, lb, db, others], LEGS)[0].endswith(
+    assert describe_packets([web, lb, db, others], LEGS)[0].endswith(
         "It leaves gw-1 on wan; there is no capture from other servers."
     )
 

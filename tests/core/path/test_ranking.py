@@ -11,7 +11,7 @@ from bot.adapters.files.playbooks.load import read_playbook
 from bot.core.errors import ConfigError
 from bot.core.path.answer import HopState, PathHop
 from bot.core.path.ranking import find_cause, find_cause_despite
-from bot.core.path.verdict import Tried, can_cause
+from bot.core.path.verdict import AttemptResult, can_cause
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.report import Finding, Role, Severity
 from bot.core.report.traits import Outcome, PathTraits
@@ -106,7 +106,7 @@ def test_a_name_or_backend_explains_only_its_own_address(found: MakeFinding) -> 
 
 
 def test_a_refusal_rules_out_findings_that_drop_packets(found: MakeFinding) -> None:
-    refused = [Tried("refused", 0.3)]
+    refused = [AttemptResult("refused", 0.3)]
     assert can_cause(found("path-not-listening"), refused)
     assert not can_cause(found("path-queue-full"), refused)
 
@@ -120,7 +120,7 @@ def test_a_full_queue_holds_only_until_the_server_answers(found: MakeFinding) ->
 def test_a_new_finding_is_ranked_by_its_traits_alone() -> None:
     assert name_cause(declare("first", rank="symptom"), declare("second")) == "second"
     assert name_cause(declare("first"), declare("second", "warning", explains=["first"])) == "second"
-    assert can_cause(declare("new", consistent_with=["refused"]), [Tried("refused", 0.3)])
+    assert can_cause(declare("new", consistent_with=["refused"]), [AttemptResult("refused", 0.3)])
 
 
 def test_declared_traits_replace_those_of_an_earlier_release() -> None:

@@ -4,13 +4,13 @@ import pytest
 
 from bot.core.path.answer import HopState, PathHop
 from bot.core.path.question import PathQuestion
-from bot.core.path.verdict import Tried, judge_path
+from bot.core.path.verdict import AttemptResult, judge_path
 from bot.core.report.report import Finding, Role, Severity
 
-ANSWERED = Tried("answered", 1.0)
-OK, LATE = Tried("connected", 2.0), Tried("connected", 1_040.0)
-REFUSED, BARRED = Tried("refused", 0.3), Tried("refused", 0.3, "gw-9")
-SILENT, SENT = Tried("silent", 3_500.0), Tried("sent", 0.2)
+ANSWERED = AttemptResult("answered", 1.0)
+OK, LATE = AttemptResult("connected", 2.0), AttemptResult("connected", 1_040.0)
+REFUSED, BARRED = AttemptResult("refused", 0.3), AttemptResult("refused", 0.3, "gw-9")
+SILENT, SENT = AttemptResult("silent", 3_500.0), AttemptResult("sent", 0.2)
 
 
 def hop(
@@ -45,7 +45,14 @@ CASES = {
     ),
     "half of them": (80, [OK, SILENT], [hop()], True, "broken", "1 of 2 connections from a to b:80 fail"),
     "datagrams without an answer": (53, [SENT, SENT], [hop()], True, "unknown", "neither a reply"),
-    "datagrams, some answered": (53, [Tried("answered", 1.0), SENT], [hop()], True, "broken", "1 of 2 connections"),
+    "datagrams, some answered": (
+        53,
+        [AttemptResult("answered", 1.0), SENT],
+        [hop()],
+        True,
+        "broken",
+        "1 of 2 connections",
+    ),
     "nothing could be tried": (80, [], [hop()], True, "unknown", "it is unknown whether a reaches b:80"),
     "only the way": (None, [], [hop()], True, "ok", "nothing was sent"),
     "the way leaves the inventory": (None, [], [hop()], False, "unknown", "it is unknown"),

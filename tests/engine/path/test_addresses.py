@@ -6,15 +6,15 @@ from dataclasses import dataclass, field
 from bot.core.hosts.host import Host
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.diagnosis.observe import Observer
-from bot.engine.path.addresses import MOST_ASKED, AddressBook, OwnerSearch
-from bot.engine.path.owners import Spot
+from bot.engine.path.addresses import MAX_QUERIED_HOSTS, AddressBook, OwnerSearch
+from bot.engine.path.owners import NamespaceRef
 from bot.probes.host_addresses import AddressedNamespace, HostAddressesFacts
 from tests.fakes.clock import FakeClock
 
 FLEET = {
     f"web-{n}": Host(name=f"web-{n}", address=f"10.{n // 250}.0.{n % 250 + 1}") for n in range(1000)
 }  # 250 in each network
-CLIENT = Spot("web-0")
+CLIENT = NamespaceRef("web-0")
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,7 @@ async def test_an_address_of_the_inventory_needs_no_question() -> None:
 
 
 async def test_the_hosts_near_an_address_are_asked_first() -> None:
-    assert await find(start({"web-753": "10.3.0.254"}), "10.3.0.254", AddressBook()) == ("web-753", MOST_ASKED)
+    assert await find(start({"web-753": "10.3.0.254"}), "10.3.0.254", AddressBook()) == ("web-753", MAX_QUERIED_HOSTS)
     assert await find(start({"web-996": "10.3.0.254"}), "10.3.0.254", AddressBook()) == ("web-996", 16)
 
 

@@ -10,7 +10,7 @@ import pytest
 from bot.core.hosts.host import Host
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.path import ahead
-from bot.engine.path.stops import WINDOW, FlowReader
+from bot.engine.path.inspector import FULL_WINDOW, HopInspector
 from bot.probes.flow_attempts import Attempt, FlowAttemptsFacts
 from tests.engine.path.network import network
 
@@ -29,7 +29,7 @@ async def test_hosts_behind_nat_are_read_and_sampled_during_the_attempts(monkeyp
 
     async def record(observer: Observer, host: Host, names: Sequence[str]) -> Any:
         visits.append((host.name, tuple(names), observer.window))
-        if observer.window == WINDOW:
+        if observer.window == FULL_WINDOW:
             sampling.set()
         return await look(observer, host, names)
 
@@ -41,14 +41,14 @@ async def test_hosts_behind_nat_are_read_and_sampled_during_the_attempts(monkeyp
         silent = Attempt(outcome="silent", milliseconds=3400, sender="", source_port=0)
         return FlowAttemptsFacts(attempts=[silent], largest=0, large="")
 
-    monkeypatch.setattr(ahead, "PATIENCE", 0)
+    monkeypatch.setattr(ahead, "READ_AHEAD_DELAY", 0)
     monkeypatch.setattr(Observer, "look", record)
-    monkeypatch.setattr(FlowReader, "try_connections", stay_silent)
+    monkeypatch.setattr(HopInspector, "try_connections", stay_silent)
     async with network() as net:
         net.run("router", NAT)
         report = await net.ask("10.66.9.9:8080")
     assert [hop.host for hop in report.hops] == ["client", "router", "node", "server"]
     assert {host for host, names, _ in during if "flow_filter" in names} == {"client", "router", "node", "server"}
-    assert {host for host, _, window in during if window == WINDOW} == {"server"}
-    assert [host for host, names, window in visits if "flow_filter" in names or window == WINDOW] == []
+    assert {host for host, _, window in during if window == FULL_WINDOW} == {"server"}
+    assert [host for host, names, window in visits if "flow_filter" in names or window == FULL_WINDOW] == []
     assert any(host == "client" and "ports" in names for host, names, _ in visits)

@@ -8,9 +8,9 @@ import pytest
 from bot.core.path.flow import Flow
 from bot.core.report.report import Finding, Role, Severity
 from bot.core.visit.probe import Unknown
-from bot.engine.path.owners import AddressOwners, Spot
-from bot.engine.path.stops import concerns
-from bot.engine.path.way import Step, Way, find_way
+from bot.engine.path.inspector import affects_flow
+from bot.engine.path.network_path import NetworkPath, RouteStep, find_path
+from bot.engine.path.owners import AddressOwners, NamespaceRef
 from bot.probes.flow_route import FlowRouteFacts, FlowServer, RouteAnswer
 from bot.probes.host_addresses import AddressedNamespace, HostAddressesFacts
 
@@ -46,8 +46,8 @@ SERVERS = [
 ]
 
 
-async def way(answers: Mapping[tuple[str, str], Any], begin: str = "client", to: str = "192.0.2.3") -> Way:
-    async def ask(spot: Spot, flow: Flow) -> FlowRouteFacts | Unknown:
+async def way(answers: Mapping[tuple[str, str], Any], begin: str = "client", to: str = "192.0.2.3") -> NetworkPath:
+    async def ask(spot: NamespaceRef, flow: Flow) -> FlowRouteFacts | Unknown:
         said = answers.get((spot.host if spot.label == "host" else spot.label, flow.to), LOCAL)
         if isinstance(said, Unknown):
             return said
@@ -57,14 +57,14 @@ async def way(answers: Mapping[tuple[str, str], Any], begin: str = "client", to:
             addresses=[flow.to], name="", known=[], strange=False, forth=said, back=None, servers=servers,
         )  # fmt: skip
 
-    async def find_owner(address: str, mac: str, here: Spot) -> tuple[Spot, str] | None:
+    async def find_owner(address: str, mac: str, here: NamespaceRef) -> tuple[NamespaceRef, str] | None:
         return OWNERS.of_next_hop(address, mac, here)
 
-    spot = OWNERS.inside("client", begin) or Spot("client", netns="1")
-    return await find_way(ask, find_owner, spot, Flow(to=to, port=80))
+    spot = OWNERS.inside("client", begin) or NamespaceRef("client", netns="1")
+    return await find_path(ask, find_owner, spot, Flow(to=to, port=80))
 
 
-def hosts(found: Way) -> list[tuple[str, str]]:
+def hosts(found: NetworkPath) -> list[tuple[str, str]]:
     return [(step.spot.host, step.role) for step in found.steps]
 
 
@@ -114,6 +114,6 @@ async def test_a_finding_counts_if_its_scope_names_nothing_else(scope: Mapping[s
     finding = Finding(
         id="x", playbook="x", severity=Severity.WARNING, scope=scope, summary="", cause="", evidence={}, fingerprint="x"
     )
-    step: Step = found.steps[0]
+    step: RouteStep = found.steps[0]
     assert step.role is Role.CLIENT
-    assert concerns(finding, step) is touches
+    assert affects_flow(finding, step) is touches

@@ -1,0 +1,158 @@
+"""Finds the path of a connection, hop by hop, from a route lookup on each host."""
+
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass, replace
+
+from bot.core.path.flow import Flow
+from bot.core.report.report import Role
+from bot.core.visit.probe import Unknown
+from bot.engine.path.owners import NamespaceRef
+from bot.probes.flow_route import FlowRouteFacts
+
+MAX_HOPS = 12
+MAX_BACKENDS = 4
+"""Real servers of a virtual service that are followed."""
+
+LookUpRoute = Callable[[NamespaceRef, Flow], Awaitable[FlowRouteFacts | Unknown]]
+FindOwner = Callable[[str, str, NamespaceRef], Awaitable[tuple[NamespaceRef, str] | None]]
+"""Finds the owner of a next hop, given its address, its MAC address and the sending host."""
+
+
+@dataclass(frozen=True, slots=True)
+class RouteStep:
+    """One host on the path, and the connection as it sees it."""
+
+    spot: NamespaceRef
+    flow: Flow
+    role: Role
+    route: FlowRouteFacts | Unknown
+
+    @property
+    def namespace(self) -> NamespaceRef:
+        """`spot` is the released name."""
+        return self.spot
+
+    @property
+    def source(self) -> str:
+        """The connection's source address here."""
+        chosen = self.route.forth.source if isinstance(self.route, FlowRouteFacts) else ""
+        return self.flow.source or chosen or self.flow.local
+
+
+@dataclass(frozen=True, slots=True)
+class NatEndpoint:
+    """Where a host sends a connection that it translates: to this server, from this source."""
+
+    source: str
+    server: str
+    port: int
+
+    def translate(self, flow: Flow) -> Flow:
+        return replace(flow, to=self.server, port=self.port, name="", known="")
+
+
+@dataclass(frozen=True, slots=True)
+class NetworkPath:
+    """The hosts on the path. `gaps` says where it leaves the inventory, or why the rest is unknown.
+
+    `ends` are its addresses after NAT.
+    """
+
+    steps: Sequence[RouteStep]
+    gaps: Sequence[str] = ()
+    ends: Sequence[NatEndpoint] = ()
+
+
+async def find_path(ask: LookUpRoute, find_owner: FindOwner, begin: NamespaceRef, flow: Flow) -> NetworkPath:
+    """Follow the connection from where it begins, through translations and virtual services, to its servers."""
+    route = await ask(begin, flow)
+    if isinstance(route, Unknown) or not route.addresses:
+        return NetworkPath([RouteStep(begin, flow, Role.CLIENT, route)])
+    role = Role.CLIENT if not flow.source else Role.SERVER if route.forth.outcome == "local" else Role.ROUTER
+    # Only the client resolves the name. On the server it may lead elsewhere, such as to Debian's 127.0.1.1.
+    first = RouteStep(begin, replace(flow, to=route.to, name=route.name), role, route)
+    return await _follow(ask, find_owner, [first], replace(first.flow, source=first.source, name="", local=""))
+
+
+async def follow_nat(
+    ask: LookUpRoute, find_owner: FindOwner, steps: Sequence[RouteStep], endpoints: Sequence[NatEndpoint]
+) -> NetworkPath:
+    """Follow a connection on from the last of these hosts, which translates it or spreads it over servers."""
+    here = steps[-1]
+    downstream: list[RouteStep] = []
+    gaps: list[str] = []
+    for endpoint in endpoints[:MAX_BACKENDS]:
+        translated = endpoint.translate(here.flow)
+        begin = replace(here, flow=translated, route=await ask(here.namespace, translated))
+        path = await _follow(
+            ask, find_owner, [*steps[:-1], begin], replace(translated, source=endpoint.source, local="")
+        )
+        further = path.steps[len(steps) :]
+        if not further and _is_local(begin) and translated != here.flow:  # redirected to a server on this host
+            further = [replace(begin, role=Role.SERVER)]
+        downstream += [step for step in further if not any(_is_same(step, one) for one in downstream)]
+        gaps += path.gaps
+    if (left := len(endpoints) - MAX_BACKENDS) > 0:
+        gaps.append(f"{left} more real servers of {here.flow.to}:{here.flow.port} were not checked")
+    if downstream and here.role is Role.SERVER:
+        here = replace(here, role=Role.DIRECTOR)
+    return NetworkPath([*steps[:-1], here, *downstream], gaps, endpoints)
+
+
+def _is_local(step: RouteStep) -> bool:
+    return isinstance(step.route, FlowRouteFacts) and step.route.forth.outcome == "local" and not step.route.servers
+
+
+def _is_same(step: RouteStep, other: RouteStep) -> bool:
+    """Whether both steps ask the same of one place. One server may have several backends on different ports."""
+    return step.namespace == other.namespace and (step.role is not Role.SERVER or step.flow.port == other.flow.port)
+
+
+async def find_return_path(ask: LookUpRoute, find_owner: FindOwner, end: RouteStep) -> Sequence[RouteStep]:
+    """The path of the replies, which may use other hosts or interfaces."""
+    route, source = end.route, end.flow.source
+    if isinstance(route, Unknown) or route.back is None or route.back.outcome != "sent" or not source:
+        return ()
+    replies = Flow(to=source, protocol=end.flow.protocol, source=end.flow.to, pid=end.namespace.pid)
+    begin = replace(end, flow=replies, route=route.model_copy(update={"forth": route.back}))
+    return (await _follow(ask, find_owner, [begin], replies)).steps[1:]
+
+
+async def _follow(ask: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep], flow: Flow) -> NetworkPath:
+    gaps: list[str] = []
+    while len(steps) < MAX_HOPS:
+        here, route = steps[-1].namespace, steps[-1].route
+        if isinstance(route, Unknown) or route.forth.outcome == "refused":
+            break
+        if route.forth.outcome == "local":
+            rest = await _follow_real_servers(ask, find_owner, steps, flow, route)
+            return NetworkPath(rest.steps, [*gaps, *rest.gaps], rest.ends)
+        next_hop = route.forth.next_hop
+        owner = await find_owner(next_hop, route.forth.mac, here)
+        if owner is None or any(owner[0] == step.namespace for step in steps):
+            last = await find_owner(flow.to, "", here) if next_hop != flow.to else None
+            where = f"{next_hop}, the next hop of {here.host}, is not in the inventory"
+            if owner is not None:
+                where = f"{here.host} sends it back to {owner[0].host}"
+            if last is None or any(last[0] == step.namespace for step in steps):
+                gaps.append(where)
+                break
+            gaps.append(f"{where}, so the path from there to {last[0].host} was not checked")
+            owner, next_hop = (last[0], ""), flow.to  # it most likely arrives on the interface that has its destination
+        namespace, interface = owner
+        flow = replace(flow, card=interface, via=next_hop, pid=namespace.pid)
+        found = await ask(namespace, flow)
+        is_server = (isinstance(found, FlowRouteFacts) and found.forth.outcome == "local") or flow.to == next_hop
+        steps.append(RouteStep(namespace, flow, Role.SERVER if is_server else Role.ROUTER, found))
+    return NetworkPath(steps, gaps)
+
+
+async def _follow_real_servers(
+    ask: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep], flow: Flow, route: FlowRouteFacts
+) -> NetworkPath:
+    """The path ends here, or at the real servers of the virtual service that lives here."""
+    if not route.servers:
+        return NetworkPath(steps)
+    director = replace(steps[-1], role=Role.DIRECTOR)
+    endpoints = [NatEndpoint(flow.source, server.address, server.port) for server in route.servers if server.weight > 0]
+    return await follow_nat(ask, find_owner, [*steps[:-1], director], endpoints)
