@@ -112,7 +112,8 @@ def describe_packets(places: Sequence[HostCapture], legs: Collection[Leg]) -> Se
     read = [place for place in places if not place.unread]
     if not read:
         return []
-    since, until = max(place.begun for place in read), min(place.ended for place in read) - MAX_TRANSIT_TIME
+    since = max(place.begun for place in read)
+    until = min(place.ended for place in read) - MAX_TRANSIT_TIME
     busy = min(place.busy for place in read) - MAX_TRANSIT_TIME
     sightings = [
         _Sighting(number, packet, kind)
@@ -137,7 +138,9 @@ def describe_packets(places: Sequence[HostCapture], legs: Collection[Leg]) -> Se
     ]
     rows += [(False, at, words) for at, words in _find_silent_neighbours(places, sightings)]
     if not rows:
-        return ["No packets were captured" + ("." if places[0].unread else f": none left {places[0].name}.")]
+        if places[0].unread:
+            return ["No packets were captured."]
+        return [f"No packets were captured: none left {places[0].name}."]
     begun = min(at for _, at, _ in rows)
     lines = [f"{(at - begun) / 1e9:.1f} s: {words}." for _, at, words in sorted(rows)]
     return [*lines[:MAX_LINES], *_find_silent_servers(places, [one for one in sightings if one.packet.at < until])]
@@ -177,8 +180,11 @@ def _list_send_times(same: Sequence[_Sighting]) -> Sequence[int]:
 
 def _describe_packet(places: Sequence[HostCapture], same: Sequence[_Sighting]) -> tuple[bool, str, str]:
     """Whether a packet is as it should be, what it is and who sends it, and where it was last seen."""
-    first, last = same[0], same[-1]
-    begin, end, kind = places[first.place], places[last.place], first.kind
+    first = same[0]
+    last = same[-1]
+    begin = places[first.place]
+    end = places[last.place]
+    kind = first.kind
     if kind.what == ERROR:
         what = kind.detail
     elif first.packet.sent:

@@ -11,8 +11,10 @@ from bot.core.text import sanitize_text
 
 SECTION = "reach"
 KEYS = ("from", "to", "udp")
-PLAYBOOK, BROKEN = "expected-paths", "expected-path-broken"
-MAX_PATHS, MAX_PATHS_PER_HOST = 1_000, 32
+PLAYBOOK = "expected-paths"
+BROKEN = "expected-path-broken"
+MAX_PATHS = 1_000
+MAX_PATHS_PER_HOST = 32
 """More would keep a sweep busy for longer than its hosts."""
 EXAMPLE = '{from: role=web, to: "db-1:5432"}'
 
@@ -49,8 +51,9 @@ def check_expected_paths(written: Any, inventory: Inventory) -> Iterator[tuple[E
     for number, entry in enumerate(written):
         faults = list(_check_entry(entry, inventory))
         yield from (((number, *at), what) for at, what in faults)
-        for question in _list_questions(entry, inventory) if not faults else ():
-            begins.setdefault(question.host, set()).add(question)
+        if not faults:
+            for question in _list_questions(entry, inventory):
+                begins.setdefault(question.host, set()).add(question)
         if fault := _check_number(begins):
             yield (number, "from"), fault
             return

@@ -12,7 +12,9 @@ def add_answer(finding: Finding, host: str, answer: PathReport) -> Finding:
 
     The answer may come from another host with the same destination, which the summary then says.
     """
-    own, cause, where = answer.from_ == host, answer.cause, answer.broken_at
+    own = answer.from_ == host
+    cause = answer.cause
+    where = answer.broken_at
     if answer.status is PathStatus.OK and own and finding.id == BROKEN:
         return finding.model_copy(update={"summary": f"{finding.summary}. A retry succeeded"})
     if answer.status not in (PathStatus.BROKEN, PathStatus.SLOW) or cause is None or (where is None and not own):

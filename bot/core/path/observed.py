@@ -43,7 +43,9 @@ def add_path(finding: Finding, question: PathQuestion, answer: PathReport) -> Fi
     if suspected_dns and question.attempts:
         finding = finding.model_copy(update={"severity": Severity.WARNING})
     if found is None:
-        checked = answer.observations or (("A new connection works.",) if answer.status is PathStatus.OK else ())
+        checked = answer.observations
+        if not checked and answer.status is PathStatus.OK:
+            checked = ("A new connection works.",)
         return finding.model_copy(
             update={
                 "cause": " ".join((finding.cause, "The cause is not known.", *checked)),

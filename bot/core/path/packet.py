@@ -11,9 +11,14 @@ SENT = 4
 """The kernel's type of a packet that its host sends. The others come in."""
 
 SYN, RST, ACK = 2, 4, 16
-CONNECT, ACCEPT, REFUSE, DATA, DATAGRAM, ERROR, NEIGHBOR_REQUEST, NEIGHBOR_REPLY = (
-    "SYN", "SYN-ACK", "RST", "data", "a datagram", "an error", "asks", "tells"
-)  # fmt: skip
+CONNECT = "SYN"
+ACCEPT = "SYN-ACK"
+REFUSE = "RST"
+DATA = "data"
+DATAGRAM = "a datagram"
+ERROR = "an error"
+NEIGHBOR_REQUEST = "asks"
+NEIGHBOR_REPLY = "tells"
 """What packets are. Others, such as plain acknowledgements, have no name."""
 
 ERRORS: Mapping[tuple[int, int], str] = {

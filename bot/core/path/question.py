@@ -10,8 +10,9 @@ from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.hosts.host import Host
 from bot.core.text import sanitize_text
 
-ATTEMPTS, MAX_ATTEMPTS = 6, 30
+ATTEMPTS = 6
 """Six attempts show a dead half of the servers with a probability of 98 %."""
+MAX_ATTEMPTS = 30
 MAX_PORT = 65_535
 CAPTURE = "capture"
 """The trailing word that requests a packet capture."""
@@ -92,7 +93,8 @@ def parse_question(
         end = f"{end} {word}"
     place, slash, protocol = end.rpartition("/")
     if slash and protocol.lower() in tuple(Protocol):
-        end, udp = place, udp or protocol.lower() == Protocol.UDP
+        end = place
+        udp = udp or protocol.lower() == Protocol.UDP
     destination, port = _split_port(end.strip())
     if capture and port is None:
         raise RequestError("a capture needs a port, for example db-1:5432")

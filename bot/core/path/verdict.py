@@ -2,13 +2,21 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from statistics import median_high
 
 from bot.core.durations import format_exact_duration
 from bot.core.path.answer import HopState, PathAttempts, PathCause, PathHop, PathStatus, SummaryParts, name_hop
 from bot.core.path.question import PathQuestion
-from bot.core.path.ranking import PLAYBOOK, assumes, find_cause, find_cause_despite, get_traits, is_certain
+from bot.core.path.ranking import (
+    PLAYBOOK,
+    assumes,
+    find_cause,
+    find_cause_despite,
+    get_traits,
+    is_certain,
+    list_findings,
+)
 from bot.core.report.report import Finding, Severity
 from bot.core.report.traits import Outcome, Premise
 
@@ -50,6 +58,19 @@ class Verdict:
     parts: SummaryParts | None = None
 
 
+@dataclass(frozen=True, slots=True)
+class _Explanation:
+    """Why connections fail. `host` is None if only the attempts say so."""
+
+    host: str | None = None
+    cause: PathCause | None = None
+    sentence: str = ""
+
+
+_UNEXPLAINED = _Explanation()
+_Judgement = tuple[PathStatus, SummaryParts, _Explanation]
+
+
 def judge_path(
     question: PathQuestion, tried: Sequence[AttemptResult], hops: Sequence[PathHop], *, arrives: bool
 ) -> Verdict:
@@ -57,101 +78,127 @@ def judge_path(
 
     `arrives` is whether the path was followed to the destination.
     """
-    times = [one.milliseconds for one in tried if one.outcome in REACHED]
-    attempts = PathAttempts(sent=len(tried), answered=len(times), milliseconds=tuple(times))
-    named = f"{question.begin} reaches {question.end}"
-
-    def verdict(
-        status: PathStatus, parts: SummaryParts, where: str | None = None, cause: PathCause | None = None
-    ) -> Verdict:
-        return Verdict(status, parts.join(), attempts, tuple(hops), where, cause, parts)
-
-    if times and len(times) == len(tried):
-        answered = any(one.outcome == "answered" for one in tried)
-        where, cause, detail = _explain(hops, certain=True, despite=Outcome.ANSWERED if answered else Outcome.CONNECTED)
-        if cause is None and all(one.outcome == "closed" for one in tried):
-            where, cause, detail = _explain(hops, certain=False, despite=Outcome.CLOSED)
-        if cause is not None:
-            headline = f"{question.begin} connects to {question.end}, but traffic is failing"
-            return verdict(PathStatus.BROKEN, SummaryParts(headline=headline, detail=detail), where, cause)
-        if median_high(times) < SLOW_MS:
-            separator, detail = (
-                (", ", _describe_success(tried))
-                if answered
-                else (": ", f"the handshake succeeds, {_describe_success(tried)}")
-            )
-            parts = SummaryParts(headline=named, detail=detail, after_change=f"{named} now", separator=separator)
-            shown = tuple(hop.model_copy(update={"state": _state_when_passing(hop)}) for hop in hops)
-            return replace(verdict(PathStatus.OK, parts), hops=shown)
-        where, cause, detail = _explain(hops, certain=False)
-        slow = f"but only after about {_format_seconds(median_high(times))}"
-        detail = detail or "the first SYN is being lost"
-        parts = SummaryParts(headline=f"{named}, {slow}", detail=detail, after_change=f"{named} now, {slow}")
-        return verdict(PathStatus.SLOW, parts, where, cause)
-    got_response = any(one.outcome != "sent" for one in tried)
-    where, cause, detail = _explain(hops if tried else _ignore_sources(hops), certain=not got_response)
-    if cause is None and not got_response:
-        if question.port is None and arrives and all(map(_would_pass, hops)):
-            detail = "according to the routes and firewall rules; nothing was sent"
-            return verdict(
-                PathStatus.OK, SummaryParts(headline=named, detail=detail, after_change=f"{named} now", separator=", ")
-            )
-        detail = "the datagrams got neither a reply nor an ICMP error" if tried else _describe_nat_caveat(hops)
-        headline = f"it is unknown whether {named}"
-        return verdict(
-            PathStatus.UNKNOWN, SummaryParts(headline=headline, detail=detail, after_change=f"{headline} now")
-        )
-    if cause is None:
-        outcome = Counter(one.outcome for one in tried if one.outcome not in REACHED).most_common(1)[0][0]
-        sender = next(
-            (f" (ICMP error from {one.sender})" for one in tried if one.outcome == outcome and one.sender), ""
-        )
-        cause = PathCause(id=f"path-{outcome.replace(' ', '-')}", summary=OUTCOME_TEXTS.get(outcome, outcome) + sender)
-        detail = cause.summary
-    if times:
-        headline = (
-            f"{len(tried) - len(times)} of {len(tried)} connections from {question.begin} to {question.end} failed"
-        )
-        still = ""
+    times = tuple(attempt.milliseconds for attempt in tried if attempt.outcome in REACHED)
+    all_reached = bool(tried) and len(times) == len(tried)
+    if all_reached:
+        status, parts, explanation = _judge_success(question, tried, hops)
+    elif any(attempt.outcome != "sent" for attempt in tried):
+        status, parts, explanation = _judge_failure(question, tried, hops)
     else:
-        headline = f"{question.begin} cannot reach {question.end}"
-        still = f"{question.begin} still cannot reach {question.end}"
-    return verdict(PathStatus.BROKEN, SummaryParts(headline=headline, detail=detail, after_change=still), where, cause)
+        status, parts, explanation = _judge_without_response(question, tried, hops, arrives=arrives)
+    if all_reached and status is PathStatus.OK:
+        hops = [_mark_passing(hop) for hop in hops]
+    attempts = PathAttempts(sent=len(tried), answered=len(times), milliseconds=times)
+    return Verdict(status, parts.join(), attempts, tuple(hops), explanation.host, explanation.cause, parts)
 
 
-def _explain(
-    hops: Sequence[PathHop], *, certain: bool, despite: Outcome | None = None
-) -> tuple[str | None, PathCause | None, str]:
-    """The host at fault, the cause, and a sentence with both. `certain` leaves out what is only likely."""
-    where, finding = find_cause_despite(despite, hops) if despite else find_cause(hops)
-    if where is None or finding is None or (certain and not is_certain(finding)):
-        return None, None, ""
+def _judge_success(question: PathQuestion, tried: Sequence[AttemptResult], hops: Sequence[PathHop]) -> _Judgement:
+    """Every attempt reached the server. Traffic may still be failing, or the handshake may be slow."""
+    outcomes = {attempt.outcome for attempt in tried}
+    outcome = Outcome.ANSWERED if "answered" in outcomes else Outcome.CONNECTED
+    explanation = _explain(*find_cause_despite(outcome, hops), only_certain=True)
+    if explanation is None and outcomes == {"closed"}:
+        explanation = _explain(*find_cause_despite(Outcome.CLOSED, hops))
+    if explanation:
+        headline = f"{question.begin} connects to {question.end}, but traffic is failing"
+        return PathStatus.BROKEN, SummaryParts(headline=headline, detail=explanation.sentence), explanation
+
+    median = median_high(attempt.milliseconds for attempt in tried)
+    if median >= SLOW_MS:
+        explanation = _explain(*find_cause(hops)) or _Explanation(sentence="the first SYN is being lost")
+        reaches = f"{question.begin} reaches {question.end}"
+        delay = f"but only after about {_format_seconds(median)}"
+        parts = SummaryParts(
+            headline=f"{reaches}, {delay}", detail=explanation.sentence, after_change=f"{reaches} now, {delay}"
+        )
+        return PathStatus.SLOW, parts, explanation
+    if outcome is Outcome.ANSWERED:
+        return _report_ok(question, _describe_success(tried), separator=", ")
+    return _report_ok(question, f"the handshake succeeds, {_describe_success(tried)}", separator=": ")
+
+
+def _judge_failure(question: PathQuestion, tried: Sequence[AttemptResult], hops: Sequence[PathHop]) -> _Judgement:
+    explanation = _explain(*find_cause(hops)) or _describe_failed_attempts(tried)
+    failed = sum(attempt.outcome not in REACHED for attempt in tried)
+    if failed == len(tried):
+        return _report_unreachable(question, explanation)
+    headline = f"{failed} of {len(tried)} connections from {question.begin} to {question.end} failed"
+    return PathStatus.BROKEN, SummaryParts(headline=headline, detail=explanation.sentence), explanation
+
+
+def _judge_without_response(
+    question: PathQuestion, tried: Sequence[AttemptResult], hops: Sequence[PathHop], *, arrives: bool
+) -> _Judgement:
+    """Nothing was sent, or only datagrams that need no reply, so only a certain finding shows a failure."""
+    candidates = hops if tried else _discard_if_source_unknown(hops)
+    if explanation := _explain(*find_cause(candidates), only_certain=True):
+        return _report_unreachable(question, explanation)
+    if question.port is None and arrives and all(map(_would_pass, hops)):
+        return _report_ok(question, "according to the routes and firewall rules; nothing was sent", separator=", ")
+    headline = f"it is unknown whether {question.begin} reaches {question.end}"
+    detail = "the datagrams got neither a reply nor an ICMP error" if tried else _describe_nat_caveat(hops)
+    parts = SummaryParts(headline=headline, detail=detail, after_change=f"{headline} now")
+    return PathStatus.UNKNOWN, parts, _UNEXPLAINED
+
+
+def _report_ok(question: PathQuestion, detail: str, *, separator: str) -> _Judgement:
+    headline = f"{question.begin} reaches {question.end}"
+    parts = SummaryParts(headline=headline, detail=detail, after_change=f"{headline} now", separator=separator)
+    return PathStatus.OK, parts, _UNEXPLAINED
+
+
+def _report_unreachable(question: PathQuestion, explanation: _Explanation) -> _Judgement:
+    parts = SummaryParts(
+        headline=f"{question.begin} cannot reach {question.end}",
+        detail=explanation.sentence,
+        after_change=f"{question.begin} still cannot reach {question.end}",
+    )
+    return PathStatus.BROKEN, parts, explanation
+
+
+def _explain(hop: PathHop | None, finding: Finding | None, *, only_certain: bool = False) -> _Explanation | None:
+    if hop is None or finding is None or (only_certain and not is_certain(finding)):
+        return None
     cause = PathCause(id=finding.id, summary=finding.short or finding.summary)
-    words = f"{name_hop(where)} {finding.summary}" if finding.playbook == PLAYBOOK else f"{where.host}: {cause.summary}"
-    return where.host, cause, words
+    if finding.playbook == PLAYBOOK:  # its summaries continue a sentence whose subject is the hop
+        return _Explanation(hop.host, cause, f"{name_hop(hop)} {finding.summary}")
+    return _Explanation(hop.host, cause, f"{hop.host}: {cause.summary}")
+
+
+def _describe_failed_attempts(tried: Sequence[AttemptResult]) -> _Explanation:
+    """The most common failure, for when no finding explains it."""
+    failures = Counter(attempt.outcome for attempt in tried if attempt.outcome not in REACHED)
+    [(outcome, _)] = failures.most_common(1)
+    summary = OUTCOME_TEXTS.get(outcome, outcome)
+    if senders := [attempt.sender for attempt in tried if attempt.outcome == outcome and attempt.sender]:
+        summary += f" (ICMP error from {senders[0]})"
+    return _Explanation(cause=PathCause(id=f"path-{outcome.replace(' ', '-')}", summary=summary), sentence=summary)
 
 
 def can_cause(finding: Finding, tried: Sequence[AttemptResult]) -> bool:
     """Whether a finding agrees with the outcome of the attempts."""
-    outcomes = {one.outcome for one in tried}
     if finding.playbook != PLAYBOOK:
         return True
-    # without a local port, no packet was sent
-    return outcomes != {"no port"} and (
-        outcomes != {"refused"} or Outcome.REFUSED in get_traits(finding).consistent_with
-    )
+    outcomes = {attempt.outcome for attempt in tried}
+    if outcomes == {"no port"}:  # no packet was sent
+        return False
+    if outcomes == {"refused"}:
+        return Outcome.REFUSED in get_traits(finding).consistent_with
+    return True
 
 
-def _ignore_sources(hops: Sequence[PathHop]) -> Sequence[PathHop]:
-    """The hosts without findings that depend on the source, where a router before them may have translated it."""
-    near, far = hops[:2], hops[2:]
-    kept = ([one for one in hop.details if not assumes(one, Premise.NO_SNAT)] for hop in far)
-    return [*near, *(hop.model_copy(update={"details": tuple(found)}) for hop, found in zip(far, kept, strict=True))]
+def _discard_if_source_unknown(hops: Sequence[PathHop]) -> Sequence[PathHop]:
+    """Discard the findings that assume no SNAT behind the first router. Only a test connection would reveal one."""
+    checked = list(hops[:2])
+    for hop in hops[2:]:
+        findings = tuple(finding for finding in hop.details if not assumes(finding, Premise.NO_SNAT))
+        checked.append(hop.model_copy(update={"details": findings}))
+    return checked
 
 
-def _state_when_passing(hop: PathHop) -> HopState:
+def _mark_passing(hop: PathHop) -> PathHop:
     """Findings on a hop do not matter if the connection works."""
-    return HopState.OK if hop.state is HopState.BAD else hop.state
+    return hop.model_copy(update={"state": HopState.OK}) if hop.state is HopState.BAD else hop
 
 
 def _would_pass(hop: PathHop) -> bool:
@@ -161,16 +208,19 @@ def _would_pass(hop: PathHop) -> bool:
 
 def _describe_nat_caveat(hops: Sequence[PathHop]) -> str:
     """What would stop a connection whose source is not translated."""
-    found = ((hop, one) for hop in hops for one in hop.details if assumes(one, Premise.NO_SNAT))
-    hop, finding = next(found, (None, None))
-    return f"{hop.host} {finding.summary}, unless an earlier hop masquerades the source" if hop and finding else ""
+    for hop, finding in list_findings(hops):
+        if assumes(finding, Premise.NO_SNAT):
+            return f"{hop.host} {finding.summary}, unless an earlier hop masquerades the source"
+    return ""
 
 
 def _describe_success(tried: Sequence[AttemptResult]) -> str:
-    took = median_high(one.milliseconds for one in tried)
-    late = [one.milliseconds for one in tried if one.milliseconds >= SLOW_MS]
-    but = f", {len(late)} of them only after about {_format_seconds(max(late))}" if late else ""
-    return f"{len(tried)} of {len(tried)} attempts, {f'{took:.0f} ms' if took >= 1 else 'under 1 ms'}{but}"
+    median = median_high(attempt.milliseconds for attempt in tried)
+    duration = f"{median:.0f} ms" if median >= 1 else "under 1 ms"
+    description = f"{len(tried)} of {len(tried)} attempts, {duration}"
+    if slow := [attempt.milliseconds for attempt in tried if attempt.milliseconds >= SLOW_MS]:
+        description += f", {len(slow)} of them only after about {_format_seconds(max(slow))}"
+    return description
 
 
 def _format_seconds(milliseconds: float) -> str:

@@ -5,8 +5,15 @@ from collections.abc import Sequence
 
 from bot.core.report.report import Role
 from bot.engine.path.addresses import OwnerSearch
-from bot.engine.path.explain import Attempts, find_certain_cause, list_backends
-from bot.engine.path.inspector import FULL_WINDOW, NOT_REQUESTED, HopInspector, list_results
+from bot.engine.path.inspector import (
+    FULL_WINDOW,
+    NOT_REQUESTED,
+    Attempts,
+    HopInspector,
+    find_certain_cause,
+    list_results,
+)
+from bot.engine.path.nat import list_backends
 from bot.engine.path.network_path import MAX_BACKENDS, RouteStep, follow_nat
 
 READ_AHEAD_DELAY = 1.0
@@ -23,16 +30,17 @@ async def try_and_read_ahead(
             await inspector.look_up_route_cached(step.namespace, endpoint.translate(step.flow))
     async with asyncio.TaskGroup() as tasks:
         connecting = tasks.create_task(inspector.try_connections(steps[0], count))
-        if not (await asyncio.wait([connecting], timeout=READ_AHEAD_DELAY))[0]:
+        await asyncio.wait([connecting], timeout=READ_AHEAD_DELAY)
+        if not connecting.done():
             steps = await _follow_rules(inspector, search, steps)
         if not connecting.done():
             sampling = tasks.create_task(_sample(inspector, [step for step in steps if step.namespace.host != busy]))
             if all(one.outcome != "silent" for one in list_results(await connecting)):
                 sampling.cancel()
-    for key in [
-        key for key, route in inspector.routes.items() if route.forth.outcome == "sent" and not route.forth.mac
-    ]:
-        del inspector.routes[key]  # the attempts may have resolved the next hop, whose MAC address identifies its owner
+    for key, route in list(inspector.routes.items()):
+        # the attempts may have resolved the next hop, whose MAC address identifies its owner
+        if route.forth.outcome == "sent" and not route.forth.mac:
+            del inspector.routes[key]
     return connecting.result()
 
 
@@ -53,5 +61,7 @@ async def _sample(inspector: HopInspector, steps: Sequence[RouteStep]) -> None:
     hops = [inspector.build_hop(step, NOT_REQUESTED) for step in steps]
     denied = any(rules.decided_by for rules in inspector.firewalls.values())
     servers = [hop for hop in hops if hop.step.role is Role.SERVER]
-    if not (denied or find_certain_cause(hops) or find_certain_cause(await inspector.inspect(servers))):
-        await inspector.run_other_playbooks(list({hop.namespace.host: hop for hop in hops}.values()), FULL_WINDOW)
+    if denied or find_certain_cause(hops) or find_certain_cause(await inspector.inspect(servers)):
+        return
+    one_per_host = {hop.namespace.host: hop for hop in hops}
+    await inspector.run_other_playbooks(list(one_per_host.values()), FULL_WINDOW)

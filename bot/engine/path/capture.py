@@ -31,7 +31,8 @@ MAX_CLOCK_OFFSET = 2
 
 async def capture_path(inspector: HopInspector, path: NetworkPath, question: PathQuestion) -> PathCapture:
     """Try the connection while every hop captures its headers, and describe what happened to the packets."""
-    legs, next_hops = _list_legs(path), list(_list_next_hops(path))
+    legs = _list_legs(path)
+    next_hops = list(_list_next_hops(path))
     steps = {step.namespace: step for step in reversed(path.steps)}  # the first of each
     namespaces = list(dict.fromkeys(step.namespace for step in path.steps))
     hosts = list(dict.fromkeys(namespace.host for namespace in namespaces))
@@ -84,7 +85,8 @@ def _list_next_hops(path: NetworkPath) -> Iterator[str]:
 
 def _read_capture(step: RouteStep, visit: VisitResult) -> HostCapture:
     """What one host or pod captured."""
-    name, pid = step.namespace.name, step.namespace.pid
+    name = step.namespace.name
+    pid = step.namespace.pid
     facts = Unknown(visit.reason) if isinstance(visit, HostFailure) else visit.facts(PROBE.name)
     spans = [span for span in facts.spans if span.pid == pid] if isinstance(facts, FlowCaptureFacts) else []
     if not isinstance(facts, FlowCaptureFacts) or not spans:

@@ -23,6 +23,8 @@ from bot.probes.flow_seen import FlowSeenFacts, WireGuardPeer
 
 NOT_LISTENING = "path-not-listening"
 """The finding by which a director learns which of its real servers are closed."""
+MAX_ORIGINS = 2
+"""Places from which a connection is tried for comparison: the host, and another of its containers."""
 AZURE_MAC = "12:34:56:78:9a:bc"
 """Azure answers every ARP request with this address."""
 
@@ -38,14 +40,18 @@ def add_comparison(inspector: HopInspector, hop: InspectedHop, **fields: object)
 
 def name_services(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
     """Tell each pod behind a Kubernetes Service which Service that is."""
-    service, named = "", []
+    service = ""
+    named = []
     for hop in hops:
-        rules, step = hop.facts("flow_filter", FlowFilterFacts), hop.step
+        rules = hop.facts("flow_filter", FlowFilterFacts)
+        step = hop.step
         behind = service and step.role is Role.SERVER and OBJECT_NAME.fullmatch(step.namespace.label)
         named.append(add_comparison(inspector, hop, service=service) if behind else hop)
         comments = [one.comment for one in rules.backends if OBJECT_NAME.fullmatch(one.comment)] if rules else []
-        if comments or (step.role is Role.DIRECTOR and not service):
-            service = comments[0] if comments else f"{step.flow.to}:{step.flow.port}"
+        if comments:
+            service = comments[0]
+        elif step.role is Role.DIRECTOR and not service:
+            service = f"{step.flow.to}:{step.flow.port}"
     return named
 
 
@@ -89,8 +95,12 @@ def _list_peers(hop: InspectedHop) -> Sequence[WireGuardPeer]:
 def _check_peers(hop: InspectedHop, keys: Collection[str]) -> str:
     """An end of the connection that WireGuard assigns to no peer, or to another one than the host on the path."""
     route = hop.facts("flow_route", FlowRouteFacts)
-    for end, side in ((route.to, route.forth), (route.source, route.back)) if route else ():
-        peers = [peer for peer in _list_peers(hop) if side and peer.interface == side.interface and is_address(end)]
+    if route is None:
+        return ""
+    for end, side in ((route.to, route.forth), (route.source, route.back)):
+        if side is None or not is_address(end):
+            continue
+        peers = [peer for peer in _list_peers(hop) if peer.interface == side.interface]
         ranges = ((ip_network(one, strict=False), peer.key) for peer in peers for one in peer.allowed_ips)
         _, owner = max(((one.prefixlen, key) for one, key in ranges if ip_address(end) in one), default=(0, ""))
         on_path = [peer.key for peer in peers if peer.key in keys and not peer.local]
@@ -101,37 +111,44 @@ def _check_peers(hop: InspectedHop, keys: Collection[str]) -> str:
 
 def _find_other_port(hop: InspectedHop, container: InspectedHop) -> str:
     """The container's bridge port, if the bridge sends its frames to a different one."""
-    route, inside = hop.facts("flow_route", FlowRouteFacts), container.facts("flow_route", FlowRouteFacts)
+    route = hop.facts("flow_route", FlowRouteFacts)
+    inside = container.facts("flow_route", FlowRouteFacts)
     if route is None or inside is None or inside.back is None or hop.namespace.host != container.namespace.host:
         return ""
-    learned, own = route.forth.port, inside.back.port
-    same_mac = route.forth.mac == inside.back.own_mac
-    return (
-        own.name if learned and own and same_mac and own.master == learned.master and own.name != learned.name else ""
-    )
+    learned = route.forth.port
+    own = inside.back.port
+    if learned is None or own is None or route.forth.mac != inside.back.own_mac:
+        return ""
+    return own.name if own.master == learned.master and own.name != learned.name else ""
 
 
 def _has_arrived(hop: InspectedHop) -> bool | None:
     """Whether a host has a trace of unanswered connections. None if it would have none in any case."""
-    state, rules = hop.facts("flow_seen", FlowSeenFacts), hop.facts("flow_filter", FlowFilterFacts)
+    state = hop.facts("flow_seen", FlowSeenFacts)
+    rules = hop.facts("flow_filter", FlowFilterFacts)
     if state is None:
         return None
     if state.half_open or any(not one.answered or one.state == "SYN_RECV" for one in state.tracked):
         return True
     if rules is None or rules.verdict != "accept" or hop.step.flow.protocol != "tcp":
         return None
-    return False if _accepts(hop) or (state.entries and not state.why_untracked and not rules.untracked) else None
+    would_be_tracked = state.entries and not state.why_untracked and not rules.untracked
+    if _accepts(hop) or would_be_tracked:
+        return False
+    return None
 
 
 def _accepts(hop: InspectedHop) -> bool:
-    state, rules = hop.facts("flow_seen", FlowSeenFacts), hop.facts("flow_filter", FlowFilterFacts)
+    state = hop.facts("flow_seen", FlowSeenFacts)
+    rules = hop.facts("flow_filter", FlowFilterFacts)
     listens = hop.step.role is Role.SERVER and state is not None and bool(state.listeners) and not hop.result.findings
     return listens and rules is not None and rules.verdict == "accept" and not rules.rate_limits
 
 
 async def _has_foreign_mac(search: OwnerSearch, hop: InspectedHop, owner: InspectedHop) -> bool:
     """Whether the next hop is an address of the next host, and its neighbour entry points at another machine."""
-    route, owner_route = hop.facts("flow_route", FlowRouteFacts), owner.facts("flow_route", FlowRouteFacts)
+    route = hop.facts("flow_route", FlowRouteFacts)
+    owner_route = owner.facts("flow_route", FlowRouteFacts)
     if route is None or owner_route is None or owner_route.back is None or not owner_route.back.own_mac:
         return False
     if route.forth.mac in ("", AZURE_MAC, owner_route.back.own_mac):
@@ -152,11 +169,11 @@ async def compare_origins(
     index = next((index for index, hop in enumerate(hops) if hop.namespace == host), None)
     if index is None or hops[index].step.role is not Role.ROUTER:
         return list(hops)
-    siblings = [namespace for namespace in search.owners.on_host(host.host) if namespace.pid and first.namespace.pid]
-    origins = [host, *(namespace for namespace in siblings if all(namespace != hop.namespace for hop in hops))][
-        : min(budget, 2)
-    ]
-
+    origins = [host]
+    if first.namespace.pid:
+        on_path = {hop.namespace for hop in hops}
+        origins += [sibling for sibling in search.owners.on_host(host.host) if sibling.pid and sibling not in on_path]
+    origins = origins[: min(budget, MAX_ORIGINS)]
     outcomes = await asyncio.gather(*(_connects(inspector, namespace, first.flow) for namespace in origins))
     results = dict(zip(("host_connects", "sibling_connects"), outcomes, strict=False))
     compared = add_comparison(inspector, hops[index], from_container=bool(first.namespace.pid), **results)
@@ -165,7 +182,8 @@ async def compare_origins(
 
 async def compare_addresses(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
     """Try another address of the destination's name, of the other family if it has one."""
-    first, route = hops[0].step, hops[0].facts("flow_route", FlowRouteFacts)
+    first = hops[0].step
+    route = hops[0].facts("flow_route", FlowRouteFacts)
     others = [address for address in (route.addresses if route else ()) if address != first.flow.to]
     other = min(others, key=lambda address: (":" in address) == (":" in first.flow.to), default="")
     if not other or not await _connects(inspector, first.namespace, replace(first.flow, to=other)):
@@ -183,8 +201,10 @@ async def _connects(inspector: HopInspector, namespace: NamespaceRef, flow: Flow
 def list_observations(hops: Sequence[InspectedHop]) -> Iterator[str]:
     """What the hosts rule out, and how other connections fare, for a failure without a known cause."""
     for hop in hops:
-        name, state = name_hop(hop.result), hop.facts("flow_seen", FlowSeenFacts)
-        route, rules = hop.facts("flow_route", FlowRouteFacts), hop.facts("flow_filter", FlowFilterFacts)
+        name = name_hop(hop.result)
+        state = hop.facts("flow_seen", FlowSeenFacts)
+        route = hop.facts("flow_route", FlowRouteFacts)
+        rules = hop.facts("flow_filter", FlowFilterFacts)
         attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
         found = []
         if route and route.forth.outcome == "sent":

@@ -32,8 +32,9 @@ from bot.probes.expected_paths import PROBE, ExpectedPath, ExpectedPathsFacts, a
 
 HOSTS_AT_ONCE = 8
 """Hosts that try their paths at the same time: they may all expect the same server."""
-MAX_TRACED, TRACED_AT_ONCE = 8, 2
+MAX_TRACED = 8
 """Destinations that are traced in one run."""
+TRACED_AT_ONCE = 2
 CONNECT_TIME = "path-connect-time"
 MIN_SLOW_MS = 50.0
 """Milliseconds below which no connection is slow, so that its history is not read."""

@@ -13,8 +13,10 @@ from bot.engine.diagnosis.run import record_path
 from bot.engine.path.service import PathService
 from bot.engine.ports.store import Journal
 
-MAX_PER_HOST, MAX_PER_RUN, AT_ONCE = 3, 24, 6
+MAX_PER_HOST = 3
+MAX_PER_RUN = 24
 """Groups that are followed. Each gets at most one test connection."""
+AT_ONCE = 6
 
 FollowedFlows = dict[str, tuple[PathQuestion, PathReport] | None]
 """By the fingerprint of the finding; None while it is being followed."""
@@ -44,11 +46,14 @@ class FlowFollower:
 
     def _choose(self, host: Host, report: HostReport) -> dict[str, PathQuestion]:
         questions: dict[str, PathQuestion] = {}
-        for finding in (one for one in report.findings if one.id == FAILING and host.transport is not Transport.REPLAY):
+        if host.transport is Transport.REPLAY:
+            return questions
+        for finding in (one for one in report.findings if one.id == FAILING):
             question = ask_about_finding(host.name, finding, may_connect=self.service.observer.test_connections)
             wanted = finding.severity is not Severity.INFO or self.actor.kind != "schedule"
             if question and wanted and len(questions) < MAX_PER_HOST and len(self.answers) < MAX_PER_RUN:
-                questions[finding.fingerprint], self.answers[finding.fingerprint] = question, None
+                questions[finding.fingerprint] = question
+                self.answers[finding.fingerprint] = None
         return questions
 
     async def _trace(self, fingerprint: str, question: PathQuestion) -> None:
@@ -61,7 +66,8 @@ class FlowFollower:
     def _explain(self, finding: Finding, report: HostReport) -> Finding | None:
         followed = self.answers[finding.fingerprint]
         assert followed is not None
-        explained, found = add_path(finding, *followed), locate_cause(followed[1])
+        explained = add_path(finding, *followed)
+        found = locate_cause(followed[1])
         if explained is None or found is None or found[0].host != report.host:
             return explained
         hop, cause = found

@@ -9,10 +9,10 @@ from bot.core.hosts.host import Host, HostFailure
 from bot.core.path.answer import HopState, PathHop
 from bot.core.path.flow import Flow, ask_about
 from bot.core.path.observed import FAILING
-from bot.core.path.ranking import PLAYBOOK, assumes, get_traits
+from bot.core.path.ranking import PLAYBOOK, assumes, find_cause, get_traits, is_certain
 from bot.core.path.verdict import AttemptResult, can_cause
 from bot.core.playbook.playbook import Playbook, required_by_playbooks
-from bot.core.report.report import Finding, HostReport, Role, Status
+from bot.core.report.report import Finding, HostReport, Role, Severity, Status
 from bot.core.report.traits import Premise
 from bot.core.text import format_first_names
 from bot.core.visit.probe import F, Facts, Unknown
@@ -26,11 +26,13 @@ from bot.probes.flow_filter import FlowFilterFacts, compare_looks
 from bot.probes.flow_route import FlowRouteFacts
 from bot.probes.netns import NetnsFacts
 
+Attempts = FlowAttemptsFacts | Unknown
 FLOW_PROBES = ("flow_route", "flow_seen", "flow_filter")
 DNS_PORT = 53
 NOT_REQUESTED = Unknown("it was not needed", applies=False)
-FULL_WINDOW, SHORT_WINDOW = 2.0, 0.02
-"""Seconds between the samples of a visit: for playbooks that compare counters, and for others."""
+FULL_WINDOW = 2.0
+"""Seconds between the samples of a visit, for playbooks that compare counters."""
+SHORT_WINDOW = 0.02
 WITHOUT_RATES = frozenset({"ports"})
 """Built-in playbooks that compare no counters, and so need no window."""
 
@@ -99,7 +101,9 @@ class HopInspector:
     async def try_connections(self, first: RouteStep, count: int, *, large: bool = True) -> FlowAttemptsFacts | Unknown:
         """Try connections from the host where the path begins, and with `large` whether full-size packets arrive."""
         flow = first.flow
-        attempts = await self._try(first, replace(flow, attempts=count, large=int(large))) if count else NOT_REQUESTED
+        if not count:
+            return NOT_REQUESTED
+        attempts = await self._try(first, replace(flow, attempts=count, large=int(large)))
         if isinstance(attempts, Unknown) or (flow.protocol, flow.port) != ("udp", DNS_PORT):
             return attempts
         # every DNS server answers the query that was sent, so silence is a failure here
@@ -157,12 +161,10 @@ class HopInspector:
 
         The counters of candidate rules have been read once. This sends packets and reads them again.
         """
-        rules = {hop.namespace: _read_facts(hop.visit, "flow_filter") for hop in hops}
-        rules = {
-            namespace: facts
-            for namespace, facts in rules.items()
-            if isinstance(facts, FlowFilterFacts) and facts.denials
-        }
+        rules: dict[NamespaceRef, FlowFilterFacts] = {}
+        for namespace, hop in {hop.namespace: hop for hop in hops}.items():
+            if (facts := hop.facts("flow_filter", FlowFilterFacts)) and facts.denials:
+                rules[namespace] = facts
         if not rules:
             return list(hops)
         sent = await self._send_burst(hops)
@@ -171,7 +173,7 @@ class HopInspector:
 
         async def count(hop: InspectedHop) -> InspectedHop:
             before = rules.get(hop.namespace)
-            if not isinstance(before, FlowFilterFacts) or isinstance(hop.visit, HostFailure):
+            if before is None or isinstance(hop.visit, HostFailure):
                 return hop
             after = _read_facts(await self._visit(hop.namespace, hop.step.flow, ["flow_filter"]), "flow_filter")
             found = compare_looks(before, after, sent) if isinstance(after, FlowFilterFacts) else after
@@ -192,10 +194,9 @@ class HopInspector:
 
         async def ask(hop: InspectedHop) -> InspectedHop:
             others = self._list_other_playbooks(hop.step.role)
-            quick = all(playbook.name in WITHOUT_RATES and not playbook.replaces for playbook in others)
-            return await self._read_probes(
-                hop, required_by_playbooks(others), others, SHORT_WINDOW if quick else window
-            )
+            needs_rates = any(playbook.name not in WITHOUT_RATES or playbook.replaces for playbook in others)
+            seconds = window if needs_rates else SHORT_WINDOW
+            return await self._read_probes(hop, required_by_playbooks(others), others, seconds)
 
         return await asyncio.gather(*map(ask, hops))
 
@@ -234,9 +235,15 @@ class HopInspector:
         return InspectedHop(step, visit, summarize_hop(step, visit, report))
 
 
+def find_certain_cause(hops: Sequence[InspectedHop]) -> Finding | None:
+    _, cause = find_cause([hop.result for hop in hops])
+    return cause if cause and is_certain(cause) else None
+
+
 def list_results(attempts: FlowAttemptsFacts | Unknown) -> Sequence[AttemptResult]:
-    each = attempts.attempts if isinstance(attempts, FlowAttemptsFacts) else ()
-    return [AttemptResult(one.outcome, one.milliseconds, one.sender) for one in each]
+    if isinstance(attempts, Unknown):
+        return []
+    return [AttemptResult(one.outcome, one.milliseconds, one.sender) for one in attempts.attempts]
 
 
 def _read_facts(visit: VisitResult, probe: str) -> Facts | Unknown:
@@ -248,7 +255,8 @@ def _as_outcome(facts: Facts | Unknown) -> ProbeOutcome:
 
 
 def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> PathHop:
-    namespace, route = step.namespace, step.route
+    namespace = step.namespace
+    route = step.route
     netns_facts = visit.facts("netns") if isinstance(visit, Snapshot) else None
     if not namespace.netns and isinstance(netns_facts, NetnsFacts):  # that of the host itself
         netns = next((one for one, space in netns_facts.namespaces.items() if space.host), "")
@@ -263,10 +271,11 @@ def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> Pa
         and can_cause(finding, results)
         and not (backends and assumes(finding, Premise.NO_DNAT))
     )
-    problems = [finding for finding in found if finding.severity != "info"]
-    if isinstance(visit, HostFailure) or isinstance(route, Unknown):
-        reason = visit.reason if isinstance(visit, HostFailure) else route.reason if isinstance(route, Unknown) else ""
-        state, summary = HopState.UNKNOWN, f"not checked: {reason}"
+    problems = [finding for finding in found if finding.severity is not Severity.INFO]
+    if isinstance(visit, HostFailure):
+        state, summary = HopState.UNKNOWN, f"not checked: {visit.reason}"
+    elif isinstance(route, Unknown):
+        state, summary = HopState.UNKNOWN, f"not checked: {route.reason}"
     elif problems:
         state, summary = HopState.BAD, problems[0].summary
     elif undecided := [one.reason for one in report.undecided if one.playbook == PLAYBOOK]:
@@ -304,8 +313,10 @@ def _run_inside(finding: Finding, namespace: NamespaceRef) -> Finding:
 def _describe_route(route: FlowRouteFacts, backends: Sequence[str]) -> str:
     if backends:
         return f"translates the destination to {format_first_names(backends, 4)}"
-    if route.forth.outcome != "sent":
-        return f"owns {route.to}" if route.forth.outcome == "local" else f"cannot route it: {route.forth.reason}"
+    if route.forth.outcome == "local":
+        return f"owns {route.to}"
+    if route.forth.outcome == "refused":
+        return f"cannot route it: {route.forth.reason}"
     return f"sends it to {route.forth.next_hop} on {route.forth.interface}"
 
 
@@ -315,12 +326,24 @@ def affects_flow(finding: Finding, step: RouteStep) -> bool:
         return True
     if finding.id == FAILING:  # it describes the symptom that is being followed
         return False
-    route = step.route if isinstance(step.route, FlowRouteFacts) else None
-    interfaces = {step.flow.card, *((route.card, route.forth.interface) if route else ())}
-    scope: Mapping[str, Any] = finding.scope
-    other_namespace = step.namespace.netns and scope.get("netns", step.namespace.netns) != step.namespace.netns
-    local = str(scope.get("local", ""))
-    other_port = local.rpartition(":")[2] not in ("", str(step.flow.port)) if ":" in local else False
-    other_port = other_port or scope.get("port", step.flow.port) != step.flow.port
-    other_interface = any(scope.get(key, None) not in (None, *interfaces) for key in ("interface", "device"))
-    return not (other_namespace or other_port or other_interface)
+    scope = finding.scope
+    return _matches_namespace(scope, step) and _matches_port(scope, step) and _matches_interface(scope, step)
+
+
+def _matches_namespace(scope: Mapping[str, Any], step: RouteStep) -> bool:
+    netns = step.namespace.netns
+    return not netns or bool(scope.get("netns", netns) == netns)
+
+
+def _matches_port(scope: Mapping[str, Any], step: RouteStep) -> bool:
+    _, colon, local_port = str(scope.get("local", "")).rpartition(":")
+    if colon and local_port not in ("", str(step.flow.port)):
+        return False
+    return bool(scope.get("port", step.flow.port) == step.flow.port)
+
+
+def _matches_interface(scope: Mapping[str, Any], step: RouteStep) -> bool:
+    interfaces = [step.flow.card]
+    if isinstance(step.route, FlowRouteFacts):
+        interfaces += [step.route.card, step.route.forth.interface]
+    return all(scope.get(key) in (None, *interfaces) for key in ("interface", "device"))

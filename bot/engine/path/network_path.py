@@ -68,7 +68,12 @@ async def find_path(ask: LookUpRoute, find_owner: FindOwner, begin: NamespaceRef
     route = await ask(begin, flow)
     if isinstance(route, Unknown) or not route.addresses:
         return NetworkPath([RouteStep(begin, flow, Role.CLIENT, route)])
-    role = Role.CLIENT if not flow.source else Role.SERVER if route.forth.outcome == "local" else Role.ROUTER
+    if not flow.source:
+        role = Role.CLIENT
+    elif route.forth.outcome == "local":
+        role = Role.SERVER
+    else:
+        role = Role.ROUTER
     # Only the client resolves the name. On the server it may lead elsewhere, such as to Debian's 127.0.1.1.
     first = RouteStep(begin, replace(flow, to=route.to, name=route.name), role, route)
     return await _follow(ask, find_owner, [first], replace(first.flow, source=first.source, name="", local=""))
@@ -84,9 +89,8 @@ async def follow_nat(
     for endpoint in endpoints[:MAX_BACKENDS]:
         translated = endpoint.translate(here.flow)
         begin = replace(here, flow=translated, route=await ask(here.namespace, translated))
-        path = await _follow(
-            ask, find_owner, [*steps[:-1], begin], replace(translated, source=endpoint.source, local="")
-        )
+        outgoing = replace(translated, source=endpoint.source, local="")
+        path = await _follow(ask, find_owner, [*steps[:-1], begin], outgoing)
         further = path.steps[len(steps) :]
         if not further and _is_local(begin) and translated != here.flow:  # redirected to a server on this host
             further = [replace(begin, role=Role.SERVER)]
@@ -110,7 +114,8 @@ def _is_same(step: RouteStep, other: RouteStep) -> bool:
 
 async def find_return_path(ask: LookUpRoute, find_owner: FindOwner, end: RouteStep) -> Sequence[RouteStep]:
     """The path of the replies, which may use other hosts or interfaces."""
-    route, source = end.route, end.flow.source
+    route = end.route
+    source = end.flow.source
     if isinstance(route, Unknown) or route.back is None or route.back.outcome != "sent" or not source:
         return ()
     replies = Flow(to=source, protocol=end.flow.protocol, source=end.flow.to, pid=end.namespace.pid)
@@ -121,7 +126,8 @@ async def find_return_path(ask: LookUpRoute, find_owner: FindOwner, end: RouteSt
 async def _follow(ask: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep], flow: Flow) -> NetworkPath:
     gaps: list[str] = []
     while len(steps) < MAX_HOPS:
-        here, route = steps[-1].namespace, steps[-1].route
+        here = steps[-1].namespace
+        route = steps[-1].route
         if isinstance(route, Unknown) or route.forth.outcome == "refused":
             break
         if route.forth.outcome == "local":
@@ -129,16 +135,20 @@ async def _follow(ask: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep
             return NetworkPath(rest.steps, [*gaps, *rest.gaps], rest.ends)
         next_hop = route.forth.next_hop
         owner = await find_owner(next_hop, route.forth.mac, here)
-        if owner is None or any(owner[0] == step.namespace for step in steps):
-            last = await find_owner(flow.to, "", here) if next_hop != flow.to else None
-            where = f"{next_hop}, the next hop of {here.host}, is not in the inventory"
-            if owner is not None:
-                where = f"{here.host} sends it back to {owner[0].host}"
-            if last is None or any(last[0] == step.namespace for step in steps):
-                gaps.append(where)
+        visited = {step.namespace for step in steps}
+        if owner is None or owner[0] in visited:
+            if owner is None:
+                gap = f"{next_hop}, the next hop of {here.host}, is not in the inventory"
+            else:
+                gap = f"{here.host} sends it back to {owner[0].host}"
+            destination = await find_owner(flow.to, "", here) if next_hop != flow.to else None
+            if destination is None or destination[0] in visited:
+                gaps.append(gap)
                 break
-            gaps.append(f"{where}, so the path from there to {last[0].host} was not checked")
-            owner, next_hop = (last[0], ""), flow.to  # it most likely arrives on the interface that has its destination
+            gaps.append(f"{gap}, so the path from there to {destination[0].host} was not checked")
+            # it most likely arrives on the interface that has its destination address
+            owner = destination[0], ""
+            next_hop = flow.to
         namespace, interface = owner
         flow = replace(flow, card=interface, via=next_hop, pid=namespace.pid)
         found = await ask(namespace, flow)

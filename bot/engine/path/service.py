@@ -24,7 +24,7 @@ from bot.engine.diagnosis.run import new_run_id
 from bot.engine.path.addresses import AddressBook, OwnerSearch
 from bot.engine.path.ahead import try_and_read_ahead
 from bot.engine.path.capture import capture_path
-from bot.engine.path.compare import list_observations
+from bot.engine.path.compare import MAX_ORIGINS, list_observations
 from bot.engine.path.explain import investigate
 from bot.engine.path.inspector import DNS_PORT, NOT_REQUESTED, HopInspector, InspectedHop, list_results
 from bot.engine.path.network_path import NetworkPath, RouteStep, find_path
@@ -67,7 +67,8 @@ class PathService:
 
         `may_leave` says whether the actor may test connections to addresses outside the inventory.
         """
-        run, started = new_run_id(self.clock), self.clock.now()
+        run = new_run_id(self.clock)
+        started = self.clock.now()
         if self.observer.kubernetes:
             question = await self.observer.kubernetes.resolve_question(question)
         routes: dict[NamespaceRef, str] = {}
@@ -88,41 +89,31 @@ class PathService:
         inspector = HopInspector(hosts, pin(self.playbooks), self.observer, self.clock, on_route=add_hop)
         path = await self._find_path(question, search, inspector, may_leave)
         first = path.steps[0]
-        found = isinstance(first.route, FlowRouteFacts) and first.route.addresses
-        count = question.attempts if question.port and found else 0
+        resolved = isinstance(first.route, FlowRouteFacts) and first.route.addresses
+        count = question.attempts if question.port and resolved else 0
         limit = await inspector.find_rate_limit(path.steps) if count else None
-        # the application's own connections count against the limit too
-        budget = MAX_ATTEMPTS + KNOCKS + 2 if limit is None else max(1, limit // 4)
-        if question.port == SSH_PORT and path.gaps:  # a server that cannot be read often has `ufw limit` or fail2ban
-            budget = min(budget, 2)
+        budget = _choose_budget(question, path, limit)
         count = min(count, budget)
         report(1, f"trying {count} connections" if count else "inspecting the hosts on the path")
         attempts: FlowAttemptsFacts | Unknown
         if question.observed:
-            attempts, remaining = await _observe_attempts(
-                inspector, first, question.observed, count if limit is None else 0
-            )
+            allowed = count if limit is None else 0
+            attempts, remaining = await _observe_attempts(inspector, first, question.observed, allowed)
         else:
-            attempts, remaining = await try_and_read_ahead(inspector, search, path.steps, count), budget - count
+            attempts = await try_and_read_ahead(inspector, search, path.steps, count)
+            remaining = budget - count
         report(2, f"inspecting {len(path.steps)} hosts")
         path, hops = await investigate(
             inspector, search, path, attempts, inspect_all=question.capture, budget=remaining, may_leave=may_leave
         )
-        hop_results = [hop.result for hop in hops]
-        last_route = path.steps[-1].route
-        verdict = judge_path(
-            question,
-            list_results(attempts),
-            hop_results,
-            arrives=not path.gaps and isinstance(last_route, FlowRouteFacts) and last_route.forth.outcome == "local",
-        )
-        unknown = (
-            [f"no connection could be tested: {attempts.reason}"] if count and isinstance(attempts, Unknown) else []
-        )
+        verdict = judge_path(question, list_results(attempts), [hop.result for hop in hops], arrives=_arrives(path))
+        unknown = []
+        if count and isinstance(attempts, Unknown):
+            unknown.append(f"no connection could be tested: {attempts.reason}")
         if path.gaps or verdict.status is not PathStatus.OK:
             unknown += [*path.gaps, *search.list_doubts(gaps=bool(path.gaps))]
         capture = None
-        if question.capture and found:
+        if question.capture and resolved:
             report(3, f"capturing headers for up to {SECONDS} seconds")
             capture = await capture_path(inspector, path, question)
         unexplained = verdict.status is PathStatus.BROKEN and verdict.broken_at is None
@@ -151,7 +142,8 @@ class PathService:
     async def _find_path(
         self, question: PathQuestion, search: OwnerSearch, inspector: HopInspector, may_leave: Callable[[], bool]
     ) -> NetworkPath:
-        host, named = self._host(question.host), self.inventory.hosts.get(question.destination)
+        host = self._host(question.host)
+        named = self.inventory.hosts.get(question.destination)
         origin = NamespaceRef(host.name)
         if observed := question.observed:
             origin = NamespaceRef(host.name, question.inside or origin.label, observed.netns, observed.pid)
@@ -183,7 +175,8 @@ class PathService:
 
     async def _is_in_inventory(self, path: NetworkPath, search: OwnerSearch) -> bool:
         """Whether the connection goes to an address of the inventory's hosts, or of the host where it begins."""
-        origin, address = path.steps[0].namespace, path.steps[0].flow.to
+        origin = path.steps[0].namespace
+        address = path.steps[0].flow.to
         if not is_address(address) or ipaddress.ip_address(address).is_loopback:
             return True  # a name that does not resolve leads nowhere
         return await search.find(address, "", origin) is not None
@@ -192,6 +185,21 @@ class PathService:
         if name not in self.inventory.hosts:
             raise RequestError(f'no host "{name}"{suggest_name(name, self.inventory.hosts)}')
         return self.inventory.hosts[name]
+
+
+def _choose_budget(question: PathQuestion, path: NetworkPath, rate_limit: int | None) -> int:
+    """How many test connections the whole trace may open."""
+    budget = MAX_ATTEMPTS + KNOCKS + MAX_ORIGINS
+    if rate_limit is not None:  # the application's own connections count against the limit too
+        budget = max(1, rate_limit // 4)
+    if question.port == SSH_PORT and path.gaps:  # a server that cannot be read often has `ufw limit` or fail2ban
+        budget = min(budget, 2)
+    return budget
+
+
+def _arrives(path: NetworkPath) -> bool:
+    route = path.steps[-1].route
+    return not path.gaps and isinstance(route, FlowRouteFacts) and route.forth.outcome == "local"
 
 
 async def _observe_attempts(
@@ -203,7 +211,8 @@ async def _observe_attempts(
     """
     attempts: FlowAttemptsFacts | Unknown = NOT_REQUESTED
     if observed.direction == "outbound" and observed.kind in NEEDS_FRESH_CONNECTION:
-        attempts, count = await inspector.try_connections(first, count), 0
+        attempts = await inspector.try_connections(first, count)
+        count = 0
     if isinstance(attempts, Unknown):
         outcome = "silent" if observed.direction == "forwarded" else OUTCOMES.get(observed.kind, "silent")
         attempt = Attempt(outcome=outcome, milliseconds=0, sender=observed.rejected_by, source_port=0)
@@ -214,7 +223,8 @@ async def _observe_attempts(
 
 def _suggest_capture(hops: Sequence[InspectedHop]) -> ManualStep:
     last = next((hop for hop in reversed(hops) if hop.result.state is not HopState.UNKNOWN), hops[0])
-    flow, pid = last.step.flow, last.namespace.pid
+    flow = last.step.flow
+    pid = last.namespace.pid
     enter = f"nsenter -t {pid} -n " if pid else ""
     return ManualStep(
         say="See whether the packets leave and what comes back. Repeat on the next device to find where they stop",
@@ -233,7 +243,8 @@ def _find_pod(host: str, name: str, owners: AddressOwners) -> NamespaceRef:
     if found := owners.inside(host, name):
         return found
     labels = [namespace.label for namespace in owners.on_host(host)]
-    shown, fitting = sanitize_text(name, 80), [label for label in labels if name in label]
+    shown = sanitize_text(name, 80)
+    fitting = [label for label in labels if name in label]
     if fitting:
         raise UnknownPlace(f'"{shown}" on {host} could be {" or ".join(fitting[:5])}: use the full name')
     hint = suggest_name(name, labels)

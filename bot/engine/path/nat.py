@@ -1,0 +1,91 @@
+"""Follows a connection through the hosts that translate its addresses."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.core.report.report import Role
+from bot.core.visit.probe import Unknown
+from bot.engine.path.addresses import OwnerSearch
+from bot.engine.path.compare import add_comparison
+from bot.engine.path.inspector import (
+    Attempts,
+    HopInspector,
+    InspectedHop,
+)
+from bot.engine.path.network_path import (
+    MAX_BACKENDS,
+    NatEndpoint,
+    NetworkPath,
+    RouteStep,
+    follow_nat,
+)
+from bot.probes.flow_filter import FlowFilterFacts
+from bot.probes.flow_route import FlowRouteFacts
+from bot.probes.flow_seen import FlowSeenFacts
+
+MAX_INSPECTED_HOPS = 24
+
+
+async def follow_translations(
+    inspector: HopInspector, search: OwnerSearch, path: NetworkPath, hops: list[InspectedHop], attempts: Attempts
+) -> tuple[NetworkPath, list[InspectedHop]]:
+    """Replace what lies behind each host that translates the connection by the path of its new addresses."""
+    index = 0
+    while index < len(hops) < MAX_INSPECTED_HOPS:  # behind one translation there may be another
+        hop = hops[index]
+        if endpoints := find_translations(hop):
+            before = [one.step for one in hops[: index + 1]]
+            translated = await follow_nat(inspector.look_up_route_cached, search.find, before, endpoints)
+            path = replace(translated, ends=[*path.ends, *translated.ends])
+            downstream = [inspector.build_hop(step, attempts) for step in path.steps[index + 1 :]]
+            downstream = await inspector.inspect(downstream)
+            hops = [*hops[:index], await _reroute(inspector, hop, endpoints), *downstream]
+        index += 1
+    return path, hops
+
+
+def find_translations(hop: InspectedHop) -> Sequence[NatEndpoint]:
+    """Where this host sends the connection if it changes its addresses. A director's servers are known already.
+
+    Conntrack shows what happened. A refused connection leaves no entry, so the NAT rules are the second source.
+    """
+    state = hop.facts("flow_seen", FlowSeenFacts)
+    rules = hop.facts("flow_filter", FlowFilterFacts)
+    flow = hop.step.flow
+    source = hop.step.source
+    if state is None or hop.step.role is Role.DIRECTOR:
+        return ()
+    tracked = sorted((one for one in state.tracked if one.source == source), key=lambda one: one.answered)
+    endpoints = {
+        (one.server, one.server_port): NatEndpoint(one.client, one.server, one.server_port) for one in reversed(tracked)
+    }
+    for endpoint in list_backends(hop.step, rules):
+        endpoints.setdefault((endpoint.server, endpoint.port), endpoint)
+    failing = {(one.server, one.server_port) for one in tracked if not one.answered}
+    found = [endpoints[key] for key in sorted(endpoints, key=lambda key: key not in failing)]
+    untranslated = NatEndpoint(source, flow.to, flow.port)
+    if all(endpoint == untranslated for endpoint in found):
+        return ()
+    return found
+
+
+def list_backends(step: RouteStep, rules: FlowFilterFacts | None) -> Sequence[NatEndpoint]:
+    backends = rules.backends if rules else ()
+    return [NatEndpoint(step.source, one.address, one.port) for one in backends if one.address and one.port]
+
+
+async def _reroute(inspector: HopInspector, hop: InspectedHop, endpoints: Sequence[NatEndpoint]) -> InspectedHop:
+    """Judge a host that translates the destination by its route to the new one, which the packets take."""
+    flow = hop.step.flow
+    route = hop.facts("flow_route", FlowRouteFacts)
+    moved = [
+        endpoint for endpoint in endpoints[:MAX_BACKENDS] if (endpoint.server, endpoint.port) != (flow.to, flow.port)
+    ]
+    if route is None or not moved:
+        return hop
+    hop = add_comparison(inspector, hop, backends=list(dict.fromkeys(endpoint.server for endpoint in moved)))
+    new_route = await inspector.look_up_route(hop.namespace, replace(flow, to=moved[0].server, name="", known=""))
+    if isinstance(new_route, Unknown):
+        return hop
+    rerouted = route.model_copy(update={"forth": new_route.forth, "back": new_route.back})
+    return inspector.replace_facts(hop, "flow_route", rerouted)

@@ -1,0 +1,100 @@
+"""Inspects hosts that a connection depends on, but that the routes to its destination do not show."""
+
+import asyncio
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.core.path.flow import Flow
+from bot.core.path.ranking import get_traits
+from bot.core.report.report import Role
+from bot.core.report.traits import Intent
+from bot.core.visit.probe import Unknown
+from bot.engine.path.addresses import OwnerSearch
+from bot.engine.path.inspector import (
+    Attempts,
+    HopInspector,
+    InspectedHop,
+    find_certain_cause,
+)
+from bot.engine.path.network_path import (
+    RouteStep,
+    find_path,
+    find_return_path,
+)
+from bot.engine.path.owners import NamespaceRef
+from bot.probes.flow_filter import FlowFilterFacts
+from bot.probes.flow_route import FlowRouteFacts
+
+MAX_HYPERVISORS = 8
+
+
+async def inspect_side_paths(
+    inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop], attempts: Attempts
+) -> list[InspectedHop]:
+    """Ask the places that the connection also depends on: the path of its replies, its tunnels and its bridge."""
+    steps: list[RouteStep] = []
+    if hops[0].step.role is not Role.CLIENT or not _is_symmetric(hops):
+        steps += await find_return_path(inspector.look_up_route, search.find, hops[-1].step)
+    others = [inspector.build_hop(step, attempts) for step in steps]
+    for hop in hops:
+        route = hop.facts("flow_route", FlowRouteFacts)
+        if route and route.forth.tunnel_remote and route.forth.tunnel_port:
+            outer = Flow(route.forth.tunnel_remote, route.forth.tunnel_port, "udp", pid=hop.namespace.pid)
+            tunnel = await find_path(inspector.look_up_route, search.find, hop.namespace, outer)
+            others += await inspector.inspect([inspector.build_hop(step, attempts) for step in tunnel.steps])
+        elif route and route.forth.port and route.forth.next_hop == route.to and hop.namespace.pid:
+            others += await _inspect_bridge(inspector, hop.step, route.forth.port.master, attempts)
+    return others
+
+
+async def _inspect_bridge(
+    inspector: HopInspector, step: RouteStep, bridge: str, attempts: Attempts
+) -> list[InspectedHop]:
+    """The host of a container, if its firewall denies what its bridge passes on without routing."""
+    if not bridge:
+        return []
+    namespace = NamespaceRef(step.namespace.host)
+    flow = Flow(step.flow.to, step.flow.port, step.flow.protocol, step.source, bridge)
+    route = await inspector.look_up_route(namespace, flow)
+    if isinstance(route, Unknown) or route.bridge_filter != "1":
+        return []
+    inspected = await inspector.inspect([inspector.build_hop(RouteStep(namespace, flow, Role.ROUTER, route), attempts)])
+    cause = find_certain_cause(inspected)
+    return inspected if cause and get_traits(cause).intent is Intent.POLICY else []
+
+
+async def inspect_hypervisors(
+    inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop], attempts: Attempts
+) -> list[InspectedHop]:
+    """Hosts that bridge the server's subnet and drop the connection. Routes do not show them, so counters must."""
+    last = hops[-1].step
+    on_path = {hop.namespace.host for hop in hops}
+    if len(hops) == 1 or last.role is not Role.SERVER or last.namespace.pid:
+        return []
+
+    async def inspect(host: str) -> list[InspectedHop]:
+        route = await inspector.look_up_route(NamespaceRef(host), Flow(last.flow.to))
+        if isinstance(route, Unknown) or route.forth.kind != "bridge" or route.forth.next_hop != route.to:
+            return []
+        return await _inspect_bridge(inspector, replace(last, spot=NamespaceRef(host)), route.forth.interface, attempts)
+
+    near = [host.name for host in search.list_nearest(last.flow.to) if host.name not in on_path][:MAX_HYPERVISORS]
+    suspects = [hop for found in await asyncio.gather(*map(inspect, near)) for hop in found]
+    if not suspects:
+        return []
+    _client, *counted = await inspector.count_denied_packets([hops[0], *suspects])
+    return [hop for hop in counted if _counted_the_burst(hop)]
+
+
+def _counted_the_burst(hop: InspectedHop) -> bool:
+    rules = hop.facts("flow_filter", FlowFilterFacts)
+    return rules is not None and any(rule.counted and rule.packets >= rules.sent > 0 for rule in rules.denials)
+
+
+def _is_symmetric(hops: Sequence[InspectedHop]) -> bool:
+    """Whether the replies leave every host on the interface that received the connection."""
+    routes = [hop.step.route for hop in hops[1:]]
+    return all(
+        isinstance(route, FlowRouteFacts) and route.back is not None and route.back.interface == route.card
+        for route in routes
+    )
