@@ -89,6 +89,7 @@ nav:
       - contribute.md
       - contributing/development.md
       - contributing/extending.md
+      - contributing/path.md
       - contributing/lab.md
       - contributing/host-scripts.md
       - contributing/privileges.md
