@@ -14,6 +14,7 @@ from bot.adapters.slack.views.forms import silence as hush
 from bot.adapters.slack.views.next_step import Since
 from bot.adapters.slack.views.verdict import verdict_message
 from bot.blockkit import find_violations
+from bot.core.faults.expected import close_expected_fault
 from bot.core.faults.silence import Silence
 from bot.core.report.report import ManualStep, Severity, Status
 from bot.core.report.verdict import build_verdict
@@ -176,6 +177,16 @@ def test_a_diagnosis_that_found_an_event_is_not_edited_to_say_resolved() -> None
     verdict = build_verdict(report(found))
     since = Since(faults={(fault.host, fault.fingerprint): fault for fault in fleet.faults})
     assert verdict_message(verdict, (), since) == verdict_message(verdict)
+
+
+def test_an_expected_problem_that_a_later_sweep_misses_is_not_called_resolved() -> None:
+    fleet = default_fleet()
+    found = host_report("n1", finding())
+    fleet.sees(found)
+    faults = {(fault.host, fault.fingerprint): close_expected_fault(fault, fault.last) for fault in fleet.faults}
+    later = {fault.fingerprint: fault.last + timedelta(minutes=15) for fault in fleet.faults}
+    since = Since(faults=faults, absent=frozenset(faults), absent_at=later)
+    assert "Marked as expected." in said(verdict_message(build_verdict(report(found)), (), since))
 
 
 QUIET = {

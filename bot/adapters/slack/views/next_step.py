@@ -131,17 +131,20 @@ _EXPECTED = NextStep("Marked as expected. ", "It is no longer posted.", "Marked 
 _MOST_URGENT = (FixStage.WAITS, *_WORDS)
 
 
+def _is_expected(status: FindingStatus) -> bool:
+    """An expected finding is no longer tracked, so a reading without it does not show that it has ended."""
+    return status.fault is not None and status.fault.expected and status.state is not FindingState.FIXED
+
+
 def find_next_step(cause: VerdictCause, since: Since) -> NextStep:
     found = [since.status_of(cause, place) for place in cause.places]
-    states, cured = {one.state for one in found}, sum(one.state in GONE for one in found)
+    states = {one.state for one in found}
+    expected = sum(map(_is_expected, found))
+    cured = sum(one.state in GONE and not _is_expected(one) for one in found)
     # one fix may address two causes, but it is stored only under the first
     shared = [follow_fix(fix.change, since.records, since.now) for fix in cause.fixes]
     steps = [step for one in found for step in one.fixes]
     steps += [step for step in shared if step and _place_of(step.record) not in cause.places]
-    expected = sum(
-        one.state not in GONE and place in since.faults and since.faults[place].expected
-        for place, one in zip(cause.places, found, strict=True)
-    )
     if cured + expected == len(found):
         return _EXPECTED if expected else _describe_cure(steps)
     active = [step for step in steps if step.stage is not FixStage.CURED]
