@@ -23,7 +23,13 @@ from bot.probes.failing_flows.facts import (
     StalledListener,
 )
 from bot.probes.failing_flows.logs import split_logs
-from bot.probes.failing_flows.outages import list_closed_ports, list_working, mark_total_failure, name_destination
+from bot.probes.failing_flows.outages import (
+    is_mail_delivery,
+    list_closed_ports,
+    list_working,
+    mark_total_failure,
+    name_destination,
+)
 from bot.probes.failing_flows.place import Place
 from bot.probes.failing_flows.rows import SKIPPED, Heard, NamespaceRows, Unreplied, parse_rows
 from bot.probes.failing_flows.script import GATHER, SCRIPT
@@ -109,6 +115,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FailingFlowsFacts:
 def _judge_sockets(place: Place, group: SocketGroup, rows: NamespaceRows, seen: JoinedFacts) -> FailingFlow | None:
     """The group as a failing flow, or None if it is what every server sees of scanners and vanished clients."""
     many = group.size >= MIN_CONNECTIONS
+    process = rows.name_process(group.pid)
     if group.kind == "half-open":
         # asymmetric routing works on many hosts, so it only counts if most connections to the port are failing
         diverted = group.peer in rows.diverted and many and group.size > group.accepted
@@ -124,6 +131,7 @@ def _judge_sockets(place: Place, group: SocketGroup, rows: NamespaceRows, seen: 
         earlier = _find_earlier_seconds(place, group, seen)
         lasting = group.kind == "stalled" or earlier is not None or group.seconds > 1
         confirmed = (many and lasting) or max(group.seconds, earlier or 0) >= LONG_SECONDS
+        confirmed = confirmed and not is_mail_delivery(process, group.peer, group.port)
     ends = (group.peer, group.local, group.port) if group.inbound else (group.local, group.peer, group.port)
     return place.flow(
         group.kind,
@@ -132,7 +140,7 @@ def _judge_sockets(place: Place, group: SocketGroup, rows: NamespaceRows, seen: 
         group.size,
         seconds=group.seconds,
         idle=group.idle,
-        process=rows.name_process(group.pid),
+        process=process,
         confirmed=confirmed,
     )
 

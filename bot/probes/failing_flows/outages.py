@@ -19,6 +19,8 @@ MIN_SHARE = 0.75
 """Scanners spread over many ports, so strangers are clients only if one port gets this share of their attempts."""
 MONITORS = frozenset({"prometheus", "vmagent", "blackbox_export"})
 BALANCERS = frozenset({"haproxy", "nginx", "envoy", "traefik", "keepalived"})
+MAIL_SENDERS = frozenset({"smtp", "exim", "exim4", "sendmail", "sendmail-mta", "qmail-remote"})
+SMTP_PORT = 25
 EXPORTER_PORTS = range(9090, 10_000)
 NEAR_PORTS = 10
 """Backends on one address have neighbouring ports."""
@@ -36,6 +38,11 @@ def mark_total_failure(flow: FailingFlow, rows: NamespaceRows, seen: JoinedFacts
     return flow.model_copy(
         update={"total": True, "closed": closed, "virtual": virtual, "confirmed": flow.confirmed or own}
     )
+
+
+def is_mail_delivery(process: str, address: str, port: int) -> bool:
+    """A mail server always has some dead mail exchangers on the internet, and retries their queued mail in batches."""
+    return process in MAIL_SENDERS and port == SMTP_PORT and not is_internal(address)
 
 
 def name_destination(address: str, port: int) -> str:
