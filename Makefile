@@ -1,6 +1,6 @@
 # Common tasks. `make` without a target lists them.
 .DEFAULT_GOAL := help
-.PHONY: help venv demo test linted tested lint slow machines kubernetes chaos bench image year docs pictures lock clean
+.PHONY: help venv demo test linted tested lint slow machines kubernetes chaos accuracy bench image year docs pictures lock clean
 
 BUILD_SITE = NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --strict
 
@@ -54,6 +54,11 @@ chaos:  ## inject faults into changes on real hosts, and check Slack after rando
 	@if [ "$$(id -u)" = 0 ] || ! command -v sudo >/dev/null; then exec .venv/bin/python -m tests.chaos $(if $(SEED),--seed $(SEED)) $(ARGS); \
 	else exec sudo .venv/bin/python -m tests.chaos $(if $(SEED),--seed $(SEED)) $(ARGS); fi
 	STATUS_SEED=$(or $(SEED),$$$$) STATUS_RUNS=10 STATUS_STEPS=30 .venv/bin/python -m pytest -q tests/status/test_property.py
+
+accuracy:  ## inject generated faults into a site, and grade netdiag's answers; see ARGS=--help
+	@.ci/setup test
+	@if [ "$$(id -u)" = 0 ] || ! command -v sudo >/dev/null; then exec .venv/bin/python -m tests.accuracy $(ARGS); \
+	else exec sudo .venv/bin/python -m tests.accuracy $(ARGS); fi
 
 bench:  ## run the benchmarks of docs/benchmarks.md
 	@.ci/setup test

@@ -62,7 +62,7 @@ program.HEAD = program.HEAD.replace("renice -n 19", "renice -n 0")
 WAITING = (
     ("lab/", "machines/"),
     (
-        "e2e/", "demo/", "engine/path/", "adapters/ssh/", "adapters/http/test_restart.py", "cli/test_sweep.py",
+        "accuracy/", "e2e/", "demo/", "engine/path/", "adapters/ssh/", "adapters/http/test_restart.py", "cli/test_sweep.py",
         "adapters/store/test_processes.py", "core/visit/test_visit.py", "core/change/test_host_program",
         "actions/test_on_real_kernels.py", "probes/test_resolver.py",
     ),

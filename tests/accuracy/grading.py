@@ -1,0 +1,124 @@
+"""Grades netdiag's JSON output against the injected fault, by the rules in `grading.yaml`."""
+
+import ipaddress
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from enum import StrEnum
+from pathlib import Path
+
+import yaml
+
+from tests.accuracy.engineer import Document
+from tests.accuracy.faults import Fault
+
+RULES = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text())
+CONTAINER_LABEL = re.compile(r"(?:^|\bin )([a-z][\w.-]*/[\w-]+)")
+
+
+class Grade(StrEnum):
+    """In order of precedence: one false claim spoils an answer, whatever else it says."""
+
+    FALSE = "false"
+    NAMED = "named"
+    UNKNOWN = "unknown"
+    HEALTHY = "called healthy"
+
+
+@dataclass(frozen=True)
+class Claim:
+    """A finding that an answer presents, and where it locates the problem."""
+
+    finding: str
+    host: str
+    container: str
+    text: str
+    is_cause: bool = True
+    """False for a hop that is marked as failing besides the cause. It can mislead, but it is not the answer."""
+
+
+def combine(grades: Iterable[Grade]) -> Grade:
+    return min(grades, key=list(Grade).index)
+
+
+def grade_answer(fault: Fault, document: Document) -> Grade:
+    if "error" in document:
+        return Grade.UNKNOWN
+    status = document["summary"]["status"] if "hosts" in document else document["status"]
+    without_claims = Grade.HEALTHY if status == "ok" else Grade.UNKNOWN
+    return combine([without_claims, *(grade_claim(fault, claim) for claim in list_claims(document))])
+
+
+def grade_claim(fault: Fault, claim: Claim) -> Grade:
+    if _is_at_fault(fault, claim) and _names_item(fault, claim.text):
+        return Grade.NAMED if claim.is_cause else Grade.UNKNOWN
+    return Grade.UNKNOWN if claim.finding in RULES["observations"] else Grade.FALSE
+
+
+def list_claims(document: Document) -> list[Claim]:
+    if "error" in document:
+        return []
+    return list(_read_report(document) if "hosts" in document else _read_path(document))
+
+
+def _read_path(path: Document) -> Iterator[Claim]:
+    for hop in path["hops"]:
+        host, container = hop["host"], _name_container(hop["namespace"])
+        if host == path["broken_at"] and path["cause"]["id"] in hop["findings"]:
+            # The headline repeats the question, whose names must not count as part of the answer.
+            yield Claim(path["cause"]["id"], host, container, path["summary"].partition(": ")[2])
+        elif hop["state"] == "bad":
+            yield Claim(hop["findings"][0], host, container, hop["summary"], is_cause=False)
+
+
+def _read_report(report: Document) -> Iterator[Claim]:
+    causes = {(cause["id"], host) for cause in report["summary"]["causes"] for host in cause["hosts"]}
+    for part in report["hosts"]:
+        for finding in part["findings"]:
+            if (finding["id"], part["host"]) not in causes or finding["explained_by"] or finding["severity"] == "info":
+                continue
+            evidence, text = finding["evidence"], finding["summary"]
+            if place := evidence.get("broken_at"):
+                host, _, namespace = place.partition("/")
+                # The text describes the failing connections, and then the result of tracing them.
+                yield Claim(evidence["path_finding"], host, _name_container(namespace), text.split(": ", 2)[-1])
+            else:
+                label = CONTAINER_LABEL.search(text) if "netns" in finding["scope"] else None
+                yield Claim(finding["id"], part["host"], _name_container(label[1] if label else ""), text)
+
+
+def _name_container(namespace: str) -> str:
+    return "" if namespace == "host" else namespace.rpartition("/")[2]
+
+
+def _is_at_fault(fault: Fault, claim: Claim) -> bool:
+    return claim.host == fault.place.host and claim.container in {fault.place.container, *fault.shared_with}
+
+
+def _names_item(fault: Fault, text: str) -> bool:
+    alternatives = RULES["names"].get(f"{fault.kind}:{fault.change}") or RULES["names"][fault.kind]
+    return any(all(_matches(fault, pattern, text) for pattern in patterns) for patterns in alternatives)
+
+
+def _matches(fault: Fault, pattern: str, text: str) -> bool:
+    if pattern == "<network>":
+        return _mentions_network(fault.terms["network"], text)
+
+    def spell(placeholder: re.Match[str]) -> str:
+        term = fault.terms[placeholder[1]]
+        return rf"(?<![\w-]){re.escape(term)}(?![\w-]|\.\w)" if term else "(?!)"
+
+    return re.search(re.sub(r"<(\w+)>", spell, pattern), text, re.IGNORECASE) is not None
+
+
+def _mentions_network(network: str, text: str) -> bool:
+    wanted = ipaddress.ip_network(network)
+    if wanted.prefixlen == 0 and "default" in text:
+        return True
+    for word in re.findall(r"[\da-f:.]*[\da-f](?:/\d+)?", text):
+        with suppress(ValueError):
+            mentioned = ipaddress.ip_network(word, strict=False)
+            if mentioned == wanted or (mentioned.num_addresses == 1 and mentioned.network_address in wanted):
+                return True
+    return False

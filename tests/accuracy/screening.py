@@ -1,0 +1,57 @@
+"""Narrows thousands of sysctl faults down to those that may have an impact; it bisects groups of them.
+
+This only saves time. Each suspect is then tried alone on a new site, like every other fault.
+"""
+
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from itertools import groupby
+
+from tests.accuracy.description import Description
+from tests.accuracy.faults import Fault
+from tests.accuracy.site import Site, build_site
+
+RECOVERY_SECONDS = 3
+
+
+def screen(description: Description, faults: Sequence[Fault], jobs: int) -> list[Fault]:
+    """The faults without the sysctls that have no impact."""
+    sysctls = sorted((fault for fault in faults if fault.undo), key=_group_key)
+    groups = [list(group) for _, group in groupby(sysctls, _group_key)]
+    with ThreadPoolExecutor(jobs) as pool:
+        suspects = {fault.name for found in pool.map(partial(_bisect, description), groups) for fault in found}
+    return [fault for fault in faults if not fault.undo or fault.name in suspects]
+
+
+def _bisect(description: Description, faults: list[Fault]) -> list[Fault]:
+    suspects: list[Fault] = []
+    groups = [faults]
+    while groups:
+        with build_site(description) as site:
+            usable = True
+            while groups and usable:
+                group = groups.pop()
+                harmful, usable = _try_together(site, group)
+                if harmful and len(group) == 1:
+                    suspects += group
+                elif harmful:
+                    middle = len(group) // 2
+                    groups += [group[:middle], group[middle:]]
+    return suspects
+
+
+def _group_key(fault: Fault) -> tuple[str, str]:
+    return str(fault.place), fault.change
+
+
+def _try_together(site: Site, group: Sequence[Fault]) -> tuple[bool, bool]:
+    """Whether a client fails with all of these faults, and whether all clients work again afterwards."""
+    place, clients = group[0].place, site.description.clients
+    # The kernel rejects values that are out of range.
+    site.run(place, "".join(f"{fault.script} || :\n" for fault in group))
+    site.expire_caches()
+    harmful = bool(site.find_failing(clients))
+    site.run(place, "".join(f"{fault.undo} || :\n" for fault in group))
+    site.expire_caches()
+    return harmful, not site.wait_for_clients(clients, RECOVERY_SECONDS)

@@ -1,0 +1,75 @@
+"""The grader gives each answer in `grading_cases.yaml` its grade."""
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from tests.accuracy.engineer import Document
+from tests.accuracy.faults import Fault
+from tests.accuracy.grading import RULES, grade_answer
+from tests.accuracy.site import Place
+from tests.accuracy.trial import Answer, Fix, Trial
+
+CASES = yaml.safe_load(Path(__file__).with_name("grading_cases.yaml").read_text())
+PLAYBOOKS = Path(__file__).parents[2] / "playbooks"
+
+
+def make_fault(given: dict[str, Any]) -> Fault:
+    return Fault(**{**given, "place": Place(*given["place"].split("/")), "item": "item"})
+
+
+def make_path(given: str | list[list[str]]) -> Document:
+    if isinstance(given, str):
+        return {"status": given, "broken_at": None, "hops": []}
+    hops = []
+    for place, finding, text in given:
+        host, _, namespace = place.partition("/")
+        hop = {"host": host, "namespace": namespace or "host", "state": "bad"}
+        hops.append({**hop, "findings": [finding], "summary": text})
+    place, finding, text = given[0]
+    summary = f"client-1 cannot reach shop:80: {place} {text}"
+    return {
+        "status": "broken",
+        "summary": summary,
+        "broken_at": hops[0]["host"],
+        "cause": {"id": finding},
+        "hops": hops,
+    }
+
+
+def make_report(given: str | list[list[Any]]) -> Document:
+    if isinstance(given, str):
+        return {"summary": {"status": given, "causes": []}, "hosts": []}
+    usual = {"severity": "warning", "explained_by": None, "scope": {}, "evidence": {}}
+    findings = [(host, {**usual, "id": name, "summary": text, **dict(*more)}) for host, name, text, *more in given]
+    status = "warning" if any(finding["severity"] == "warning" for _, finding in findings) else "ok"
+    return {
+        "summary": {"status": status, "causes": [{"id": finding["id"], "hosts": [host]} for host, finding in findings]},
+        "hosts": [{"host": host, "findings": [finding]} for host, finding in findings],
+    }
+
+
+@pytest.mark.parametrize(
+    ("fault", "answer"),
+    [
+        pytest.param(case["fault"], answer, id=f"{case['fault']['kind']}: {answer['why']}")
+        for case in CASES
+        for answer in case["answers"]
+    ],
+)
+def test_an_answer_gets_its_grade(fault: dict[str, Any], answer: dict[str, Any]) -> None:
+    document = make_path(answer["path"]) if "path" in answer else make_report(answer["run"])
+    assert grade_answer(make_fault(fault), document) == answer["grade"]
+
+
+def test_every_observation_is_a_finding() -> None:
+    text = "".join(file.read_text() for file in PLAYBOOKS.glob("*.yaml"))
+    assert [finding for finding in RULES["observations"] if f"- id: {finding}\n" not in text] == []
+
+
+def test_a_saved_trial_is_read_back() -> None:
+    fault = Fault(Place("node-1"), "daemon", "shop", "stop", terms={"port": "80"}, shared_with=("shop",))
+    trial = Trial(fault, "", "client", [Answer("mode", "path", make_path("ok"))], [Fix("node-1", "start", True, "")])
+    assert Trial.load(trial.dump()) == trial

@@ -1,0 +1,145 @@
+"""Tries one fault on a new site: asks netdiag about it, and applies each fix that netdiag proposes."""
+
+import json
+import random
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict, dataclass, field
+
+from netdiag_demo.fleet.machine import FleetError
+from tests.accuracy.description import Client, Description
+from tests.accuracy.engineer import Document, Engineer
+from tests.accuracy.faults import Fault
+from tests.accuracy.site import Place, Site, build_site
+
+WITHOUT_HISTORY, WITH_HISTORY = "without history", "with history"
+PATH, RUN_ALL = "path", "run all"
+IMPACT_SECONDS = 4
+"""A client that fails for this long is affected. BGP sessions of a site must come up faster."""
+RECOVERY_SECONDS = 8
+
+
+@dataclass
+class Answer:
+    mode: str
+    command: str
+    document: Document
+    text: str = ""
+
+
+@dataclass
+class Fix:
+    host: str
+    title: str
+    cured: bool
+    output: str
+
+
+@dataclass
+class Trial:
+    fault: Fault
+    skipped: str = ""
+    """Why the fault does not count."""
+    client: str = ""
+    answers: list[Answer] = field(default_factory=list)
+    fixes: list[Fix] = field(default_factory=list)
+
+    def dump(self) -> str:
+        return json.dumps(asdict(self))
+
+    @classmethod
+    def load(cls, line: str) -> "Trial":
+        saved = json.loads(line)
+        given = saved["fault"]
+        fault = Fault(**given | {"place": Place(**given["place"]), "shared_with": tuple(given["shared_with"])})
+        answers, fixes = [Answer(**one) for one in saved["answers"]], [Fix(**one) for one in saved["fixes"]]
+        return cls(fault, saved["skipped"], saved["client"], answers, fixes)
+
+
+@dataclass(frozen=True)
+class Plan:
+    description: Description
+    modes: Sequence[str] = (WITHOUT_HISTORY, WITH_HISTORY)
+    commands: Sequence[str] = (PATH, RUN_ALL)
+    with_text: bool = False
+    """Whether to repeat each command for the text that a user would see."""
+
+
+def run_trial(plan: Plan, fault: Fault) -> Trial:
+    with build_site(plan.description) as site:
+        engineers = _install(site, plan.modes)
+        try:
+            fault.inject(site)
+        except FleetError:
+            return Trial(fault, skipped="rejected")
+        affected = site.wait_for_clients(plan.description.clients, IMPACT_SECONDS)
+        if not affected:
+            return Trial(fault, skipped="no impact")
+        site.start_traffic(affected)
+        client = random.Random(fault.name).choice(affected)
+        trial = Trial(fault, client=str(client))
+        for mode, engineer in engineers.items():
+            for command in plan.commands:
+                site.expire_caches()
+                document = engineer.ask(*_spell(command, client))
+                text = engineer.run(*_spell(command, client)) if plan.with_text else ""
+                trial.answers.append(Answer(mode, command, document, text))
+        site.expire_caches()
+        if not site.find_failing([client]):
+            return Trial(fault, skipped="transient")
+        proposed = {key: (answer, fix) for answer in trial.answers for key, fix in _list_proposals(answer.document)}
+        if proposed:
+            answer, proposal = proposed.pop(next(iter(proposed)))
+            trial.fixes.append(_apply(site, engineers[answer.mode], proposal))
+    for key, (answer, proposal) in proposed.items():
+        # A change is planned for one site, so netdiag has to propose it again on the next.
+        with build_site(plan.description) as site:
+            engineer = _install(site, [answer.mode])[answer.mode]
+            fault.inject(site)
+            site.start_traffic(site.wait_for_clients(affected, IMPACT_SECONDS))
+            again = dict(_list_proposals(engineer.ask(*_spell(answer.command, client))))
+            if key in again:
+                trial.fixes.append(_apply(site, engineer, again[key]))
+            else:
+                trial.fixes.append(Fix(proposal["host"], proposal["title"], False, "not proposed again"))
+    return trial
+
+
+def _install(site: Site, modes: Sequence[str]) -> dict[str, Engineer]:
+    engineers = {mode: Engineer.install(site, mode.replace(" ", "-")) for mode in modes}
+    if WITH_HISTORY in engineers:
+        visit = engineers[WITH_HISTORY].ask("run", "all")
+        if "error" in visit or any(host["failure"] for host in visit["hosts"]):
+            raise FleetError(f"netdiag could not visit the healthy site: {visit.get('error') or visit['summary']}")
+    return engineers
+
+
+def _spell(command: str, client: Client) -> list[str]:
+    return ["path", client.source, client.destination] if command == PATH else ["run", "all"]
+
+
+def _list_proposals(document: Document) -> Iterator[tuple[str, Document]]:
+    """The fixes that can be approved, each with a key that is equal for equal fixes."""
+    if "hosts" in document:
+        proposals = [(_find_target(part, one), one) for part in document["hosts"] for one in part["proposals"]]
+    else:
+        proposals = [(document["broken_at"], one) for one in document.get("proposals", ())]
+    for host, proposal in proposals:
+        if proposal["refused"] is None:
+            # PIDs and namespace ids differ from site to site.
+            commands = re.sub(r"(?<=-t )\d+|\d{10}", "", " ".join(map(" ".join, proposal["commands"])))
+            yield f"{host} {commands}", {**proposal, "host": host}
+
+
+def _find_target(part: Document, proposal: Document) -> str:
+    """The host that a fix changes. A finding about failing connections can propose one for another host."""
+    finding = next((one for one in part["findings"] if one["fingerprint"] == proposal["fingerprint"]), None)
+    place = (finding and finding["evidence"].get("broken_at")) or part["host"]
+    return place.partition("/")[0]
+
+
+def _apply(site: Site, engineer: Engineer, proposal: Document) -> Fix:
+    output = engineer.run("approve", proposal["change"], "--yes")
+    site.expire_caches()
+    cured = not site.wait_for_clients(site.description.clients, RECOVERY_SECONDS)
+    return Fix(proposal["host"], proposal["title"], cured, output)
