@@ -141,6 +141,22 @@ def test_the_configuration_of_an_ipvs_owner_comes_from_its_container_only(
     assert bool(re.search(rf"^(owner|excluded) \d+ {line}$", done.stdout, re.MULTILINE)) is inside
 
 
+def test_processes_of_one_ipvs_table_do_not_hide_the_owner_of_another(tmp_path: Path) -> None:
+    root = write_files(tmp_path / "root", {"file": ""})
+    script = f"""{UNPRIVILEGED}{_READ_OWNERS}
+        cp "$(command -v sleep)" {tmp_path}/ldirectord
+        unshare --net sh -c 'for n in $(seq 45); do {tmp_path}/ldirectord 60 & done; exec sleep 60' >/dev/null 2>&1 &
+        other=$!
+        until [ "$(grep -sx ldirectord /proc/[0-9]*/comm | wc -l)" = 45 ]; do sleep 0.1; done
+        echo 9000 >/proc/sys/kernel/ns_last_pid  # the real owner sorts last
+        {tmp_path}/ldirectord 60 >/dev/null 2>&1 &
+        until grep -qx ldirectord /proc/$!/comm; do sleep 0.1; done
+        tables="$other $$"; print_owners | grep -c "^owner $$ ldirectord"
+    """
+    (done,) = run_beside(root, [script])
+    assert done.stdout == "1\n"
+
+
 @pytest.mark.parametrize("closed", ["conf.d", "conf.d/own.conf"])
 def test_a_configuration_with_an_unreadable_include_is_not_printed_in_part(closed: str, tmp_path: Path) -> None:
     files = {"main.conf": "vrrp_instance MAIN {\n}\ninclude conf.d/*.conf\n", "conf.d/own.conf": VIRTUAL_SERVER}

@@ -27,12 +27,15 @@ print_kube_proxy() { # table, pid
     while read -r network; do echo "excluded $1 $network"; done
 }
 
+# The limit applies to each table, so that a user's processes cannot keep another table's owner from being read.
 print_owners() {
-  printf '%s\n' /proc/[0-9]*/comm | xargs grep -sxHE 'keepalived|ldirectord|kube-router|kube-proxy' | {
-    owners=0
-    while [ $owners -lt 40 ] && IFS=: read -r file program; do
-      pid=${file#/proc/}; pid=${pid%/comm}
-      for table in $tables; do
+  candidates=$(printf '%s\n' /proc/[0-9]*/comm | xargs grep -sxHE 'keepalived|ldirectord|kube-router|kube-proxy')
+  [ -n "$candidates" ] || return 0
+  for table in $tables; do
+    printf '%s\n' "$candidates" | {
+      owners=0
+      while [ $owners -lt 40 ] && IFS=: read -r file program; do
+        pid=${file#/proc/}; pid=${pid%/comm}
         may_manage_network "$pid" "$table" || continue
         owners=$(( owners + 1 ))
         case $program in
@@ -41,6 +44,6 @@ print_owners() {
           *) echo "owner $table $program" ;;
         esac
       done
-    done
-  }
+    }
+  done
 }
