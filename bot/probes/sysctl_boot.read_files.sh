@@ -5,7 +5,10 @@ show() { # role, file
   [ -r "$2" ] || { echo "$2: permission denied" >&2; exit 1; }
   printf '%s %s\n' "$1" "$2"
   [ ! -L "$2" ] || printf 'target %s\n' "$(readlink -f "$2")"
-  [ ! -f "$2" ] || { echo "lines $(grep -ac . "$2")"; grep -anE "^[^#;=]*($KEY_PATTERN|[*?[])" "$2"; }
+  [ -f "$2" ] || return 0
+  echo "lines $(grep -ac . "$2")"
+  # A glob can match one of our keys only if it is in the last part of the name, and all of those have numeric values.
+  grep -anE "^[^#;=]*(($KEY_PATTERN)|[*?[][^./=]*=[-0-9[:space:]]*\$)" "$2"
 }
 for directory in $DIRECTORIES; do for file in "$directory"/*.conf; do show drop-in "$file"; done; done
 show conf /etc/sysctl.conf

@@ -32,6 +32,11 @@ Files = Mapping[str, str | Path]
 """The text of each file, or the target of a symlink."""
 
 
+def run_probe(root: Path, shell: str) -> str:
+    script = re.sub(r"""(?<=[ '"])/(?=etc|run|usr|lib|sys)""", f"{root}/", sysctl_boot.SCRIPT)
+    return subprocess.run([*SHELLS[shell], "-c", script], capture_output=True, check=True).stdout.decode()
+
+
 def plan(root: Path, files: Files, shell: str = "dash", **params: object) -> Plan | Refused:
     """Plan somaxconn 4096 → 8192 for a host whose files are below `root`."""
     (root / "etc/sysctl.d").mkdir(parents=True, exist_ok=True)
@@ -42,8 +47,7 @@ def plan(root: Path, files: Files, shell: str = "dash", **params: object) -> Pla
             path.symlink_to(content)
         else:
             path.write_text(content.replace("/etc/", f"{root}/etc/"))
-    script = re.sub(r"""(?<=[ '"])/(?=etc|run|usr|lib|sys)""", f"{root}/", sysctl_boot.SCRIPT)
-    text = subprocess.run([*SHELLS[shell], "-c", script], capture_output=True, check=True).stdout.decode()
+    text = run_probe(root, shell)
     facts = sysctl_boot.parse([Reading(text.replace(str(root), ""))], {})
     snapshot = replace(seen({}), outcomes={**seen({}).outcomes, "sysctl_boot": (facts,)})
     return ACTION.plan(SysctlSet.model_validate({"netns": "host", "key": KEY, "value": "8192", **params}), snapshot)
@@ -100,6 +104,13 @@ def test_a_value_that_is_set_at_boot_needs_no_warning(tmp_path: Path, shell: str
     planned = plan(tmp_path, {"/etc/ufw/sysctl.conf": f"{KEY}=8192"}, shell)
     assert isinstance(planned, Plan)
     assert not planned.keep
+
+
+def test_a_secret_with_a_glob_stays_on_the_host(tmp_path: Path) -> None:
+    lines = ("net.ipv6.conf.*.stable_secret = 2001:db8::5ec", "net.ipv6.conf.all.stable* = ::5ec", "net.*.somax* = 3")
+    plan(tmp_path, drop_in("\n".join(lines)))
+    sent = run_probe(tmp_path, "dash")
+    assert ("5ec" in sent.replace(str(tmp_path), ""), "somax* = 3" in sent) == (False, True)
 
 
 OBSTACLES: Mapping[str, tuple[Files, str]] = {
