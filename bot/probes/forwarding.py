@@ -22,7 +22,7 @@ from bot.probes._text import (
     split_by_namespace,
     split_netns,
 )
-from bot.probes.links import LinksFacts
+from bot.probes.links import Link, LinksFacts
 from bot.probes.netns import label_namespaces
 from bot.probes.routes import RoutesFacts
 
@@ -96,6 +96,8 @@ def _build_router(inode: str, lines: str, labels: Mapping[str, str], seen: Joine
     tables = routes.namespaces if isinstance(routes, RoutesFacts) else {}
     others = {labels[other]: table for other, table in tables.items() if other != inode}
     others.pop("host", None)  # the host is never a guest, even if a namespace has its gateway's address
+    if label == "host" and isinstance(links, LinksFacts) and not any(map(_may_lead_to_guest, links.links)):
+        others = {}  # anybody can name this host as the gateway of an isolated namespace
     every = forwards["4", "all"]
     closed = [name for (family, name), on in forwards.items() if family == "4" and every and not on]
     gateways = [route.gateway for table in others.values() for route in (*table.default4, *table.default6)]
@@ -120,6 +122,11 @@ def _build_router(inode: str, lines: str, labels: Mapping[str, str], seen: Joine
         )[:SHOWN],
         guests6=sorted(guests6)[:SHOWN],
     )
+
+
+def _may_lead_to_guest(link: Link) -> bool:
+    """Whether it may be a veth or a bridge, which only root can add. The kernel reports no type for a veth."""
+    return not link.physical and link.name != "lo" and link.kind in ("", "veth", "bridge", "openvswitch")
 
 
 def _parse_namespace(inode: str, lines: str) -> tuple[dict[str, str], dict[tuple[str, str], bool]]:
