@@ -58,6 +58,7 @@ SCRIPT = read_script(__name__, "certificates.fetch.sh")
 
 _LISTENER = re.compile(r"listener (\d{1,5}) (\S{1,80})")
 _ANSWER = re.compile(r"(certificate|silent|none) (\d{1,5})((?: [A-Za-z0-9+/=]{1,80}){0,400})")
+_GARBLED = re.compile(r"certificate (\d{1,5}) ")
 _WHY = {
     "silent": "no response within 2 s",
     "none": "the server presents no certificate without SNI",
@@ -82,6 +83,8 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> CertificatesFacts:
             locals_[listener[1]] = sanitize_text(listener[2], 80)
         elif answer := _ANSWER.fullmatch(line):
             answers[answer[2]] = answer[1], answer[3]
+        elif garbled := _GARBLED.match(line):  # one server's answer must not hide the other certificates
+            answers[garbled[1]] = "certificate", ""
         elif line != "lacks openssl":
             raise ParseError(f"expected a listener or its certificate, got {line[:60]!r}")
     found = []
