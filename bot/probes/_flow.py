@@ -5,8 +5,9 @@ import ipaddress
 from bot.core.path.question import is_address
 from bot.core.visit.probe import ParseError
 from bot.core.visit.scripts import read_script
+from bot.probes._text import ADDRESS_ROWS
 
-ENTER_FLOW = read_script(__name__, "_flow.enter.sh")
+ENTER_FLOW = read_script(__name__, "_flow.enter.sh", ADDRESS_ROWS=ADDRESS_ROWS)
 """Shell code that exits if no connection was given, and defines `at`, which runs a command in its namespace."""
 
 HEX_ADDRESS = read_script(__name__, "_flow.hex_address.awk")
