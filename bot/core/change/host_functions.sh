@@ -300,12 +300,15 @@ act() {
   ACTED=$?
   uptime
   [ "$ACTED" != 137 ] || [ $((UP - started)) -lt "$STEP" ] || OVERDUE=yes
-  [ "$ACTED" = 0 ] || explain_failure "$1" "$(tr -ds '\000' ' ' <"$out" | tail -c 1024)" "$kind-$index.out"
+  [ "$ACTED" = 0 ] || explain_failure "$1" "$(read_output_end)" "$kind-$index.out"
   [ "$out" = /dev/null ] || rm -f "$out" "$LOCK.step"
   tell "$kind" "$index" "$ACTED" "$HEX"
   [ "$ACTED" = 0 ] || keep_turn
   return "$ACTED"
 }
+
+# A daemon that a step has started inherits the output file, and can make it any size while we hold the lock.
+read_output_end() { timeout -s KILL 5 tail -c 8192 "$out" 9>&- | tr -ds '\000' ' ' | tail -c 1024; }
 
 # explain_failure PROGRAM OUTPUT FILE: set HEX to what is sent about a failed step. An init script passes on the daemon's
 # own errors, which can contain secrets, so they stay in a file of the ledger entry.

@@ -4,6 +4,7 @@ import fcntl
 import os
 import signal
 import subprocess
+import sys
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -152,6 +153,13 @@ def test_a_failing_step_is_taken_back_with_those_before_it(host: FileHost) -> No
     assert (host.now_is, host.state(change)) == ("old", "failed")
     host.rest(change)
     assert host.runs == 2, "half, and back to old"
+
+
+def test_a_step_that_makes_its_output_file_huge_does_not_hold_the_lock(host: FileHost) -> None:
+    huge = (sys.executable, "-c", "import os; os.ftruncate(1, 1 << 40); raise SystemExit(3)")
+    failed = host.apply(host.change(host.plan(steps=(host.write("half"), huge))))
+    assert isinstance(failed, FailedOnHost)
+    assert (failed.restored, host.now_is) == (True, "old")
 
 
 def test_a_missing_program_is_a_failed_step(host: FileHost) -> None:
