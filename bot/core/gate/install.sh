@@ -76,20 +76,23 @@ install_files() {
   put "$DIR/gate" 755 "$gate"
 }
 
+take_directory() {
+  on_failure "chown -hR $(stat -c %u:%g "$1") $1"; chown -hR 0:0 "$1"
+  on_failure "chmod $(stat -c %a "$1") $1"; chmod 755 "$1"
+}
+
 install_keys() {
   authorized=$(printf '%s\n' "$AUTHORIZED_KEYS" | sed "s|sudo -n [^\"]*|sudo -n $DIR/gate|")
   # Adding a key does not disturb the sessions of the others.
   if cat "$keys" "${keys}2" 2>/dev/null | grep . | grep -qvxF "$authorized"; then revoked=yes; fi
+  # The home directory belongs to root, so that the user cannot change what its key may do, or plant a symlink.
   make_directory "$home"
+  take_directory "$home"
   [ ! -L "$home/.ssh" ] || set_aside "$home/.ssh"
   make_directory "$home/.ssh"
+  take_directory "$home/.ssh"
   [ ! -e "${keys}2" ] || { set_aside "${keys}2"; changed=yes; }
   put "$keys" 644 "$authorized"
-  # The home directory belongs to root, so that the user cannot change what its key may do.
-  on_failure "chown -hR $(stat -c %u:%g "$home") $home"; chown -hR 0:0 "$home"
-  for directory in "$home" "$home/.ssh"; do
-    on_failure "chmod $(stat -c %a "$directory") $directory"; chmod 755 "$directory"
-  done
 }
 
 install_gate() {
