@@ -19,7 +19,8 @@ if [ -e /dev/vhost-net ]; then echo device; else echo "module $(module_state vho
 for pid in $PLAN; do
   case " $NETNS_CLOSED " in *" $pid "*) echo "closed $pid"; continue ;; esac
   echo "machine $pid"
-  tr '\n\000' '?\n' <"/proc/$pid/cmdline" | awk "$PICK_OPTIONS"
+  # A process can make its command line any size, or make reading it hang.
+  run_as_process "$pid" 'head -c 262144 | tr "\n\000" "?\n"' | awk "$PICK_OPTIONS"
 done
 # shellcheck disable=SC2086 # split into words on purpose
 list_descriptors $fds | awk '

@@ -94,6 +94,10 @@ def test_a_script_is_limited_in_time_memory_output_and_files(run: Run, public_pa
     assert not file.read_text()
 
 
+def test_a_script_cannot_hide_a_heading_behind_a_nul_byte(run: Run) -> None:
+    assert run(r"""line=$(run_as_nobody 'printf "\000-- host"'); echo "$line" """).stdout == "?-- host\n"
+
+
 def test_a_process_is_read_as_its_user_with_its_arguments_and_directory(run: Run, start, public_path: Path) -> None:
     directory = create(public_path / "a -exec *\n", USER, 0o700)
     create(directory / "own\nfile", USER, 0o600, "own")
