@@ -161,6 +161,12 @@ def test_a_line_from_half_an_hour_ago_is_not_taken_for_a_new_one(awk: str) -> No
     assert run_awk(awk, FIND_LIMITS, lines, now=NOW) == ""
 
 
+def test_a_log_that_a_busy_host_reads_late_is_still_current(awk: str) -> None:
+    lines = [f"2026-01-02 03:00:{second} too many connections" for second in range(40, 50)]
+    found = run_awk(awk, FIND_LIMITS, ["log app.log", *(f"|{line}" for line in lines)], now="03:00:40 1767322840")
+    assert found.startswith("logged app.log 7 ")
+
+
 def test_a_message_is_reported_as_known_phrases_and_an_address(awk: str) -> None:
     assert {line: read_log(awk, line).split(" ", 3)[3].strip() for line in DESCRIPTIONS} == DESCRIPTIONS
 

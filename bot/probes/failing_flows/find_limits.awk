@@ -7,7 +7,11 @@
 # The lines of a directory have that form again, with relative paths.
 
 function second(clock) { return substr(clock, 1, 2) * 3600 + substr(clock, 4, 2) * 60 + substr(clock, 7, 2) }
-function age_by_clock(current, clock) { return (current - clock + 86402) % 86400 - 2 }
+# On a busy host, a log is read some seconds after `now`, and its last line is newer than that.
+function age_by_clock(current, clock,   age) {
+  age = (current - clock + 86460) % 86400 - 60
+  return age < 0 ? 0 : age
+}
 # For a log in a third time zone. Only an age of a few seconds can be trusted.
 function age_by_minutes(clock) { return (second(now) - clock + 86402) % 1800 - 2 }
 function digits(text) { gsub(/[^0-9]/, "", text); return text }
