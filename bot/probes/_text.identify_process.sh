@@ -14,7 +14,7 @@ read_process_ids() { # pid or "self"; sets $process_parent, $process_uid, $proce
 } 2>/dev/null
 
 # Anybody can start a setuid program such as sudo, under a name and with arguments of their choice.
-is_setuid() { [ -u "/proc/$1/exe" ]; } # pid
+is_setuid() { [ -u "/proc/$1/exe" ] || [ -g "/proc/$1/exe" ]; } # pid; also true for setgid
 
 may_manage_network() { # pid, pid of the first process in a network namespace; succeeds if it could configure that one
   # Processes in one namespace share its /proc/PID/net files, and comparing those needs no privileges.

@@ -61,7 +61,7 @@ run_as_process() ( # pid, script, its arguments
   case $1 in '' | *[!0-9]*) exit 125 ;; esac
   read_process_ids "$1" || exit 125
   # The ids are read again, because a setuid program may have dropped them and started the user's program meanwhile.
-  if [ "$process_uid" = 0 ] && { [ ! -f "/proc/$1/exe" ] || is_setuid "$1" || ! read_process_ids "$1"; }
+  if is_setuid "$1" || { [ "$process_uid" = 0 ] && [ ! -f "/proc/$1/exe" ]; } || ! read_process_ids "$1"
   then run_beside_process "$NOBODY" "$UNUSED_GROUP" "$@"
   else run_beside_process "$process_uid" "$process_gid" "$@"
   fi

@@ -115,6 +115,14 @@ def test_a_setuid_program_does_not_count_as_root(run: Run, start, public_path: P
     assert run(f"run_as_process {start(program)} 'id -u'").stdout == f"{NOBODY}\n"
 
 
+@pytest.mark.parametrize("mode", [0o4755, 0o2755], ids=["setuid", "setgid"])
+def test_another_users_program_lends_no_rights(run: Run, start, public_path: Path, mode: int) -> None:
+    """Such a program can swap its real and effective ids, whoever started it."""
+    program = Path(shutil.copy("/bin/cat", public_path / "keepalived"))
+    program.chmod(mode)
+    assert run(f"run_as_process {start(*AS_USER, program)} 'id -u'").stdout == f"{NOBODY}\n"
+
+
 def test_only_regular_files_that_the_user_may_read_are_opened(run: Run, start, public_path: Path) -> None:
     create(public_path / "private", 0, 0o600, "secret")
     create(public_path / "closed", 0, 0o700)
