@@ -91,11 +91,15 @@ _PortKey = tuple[str, str, str, str]
 def match_endpoints(services: Iterable[Mapping[str, Any]], slices: Iterable[Mapping[str, Any]]) -> EndpointsFacts:
     """Join Services and EndpointSlices. A NodePort has a key without an address. Raises one of `MALFORMED`."""
     behind: dict[_PortKey, set[str]] = {}
+    unexpanded = MAX_ENDPOINTS
     for one in slices:
         metadata = one["metadata"]
         owner = (metadata.get("labels") or {}).get("kubernetes.io/service-name", "")
         for port in one.get("ports") or ():
             if owner and port.get("port") is not None:
+                unexpanded -= sum(len(endpoint.get("addresses") or ()) for endpoint in one.get("endpoints") or ())
+                if unexpanded < 0:
+                    raise ValueError(f"more than {MAX_ENDPOINTS} endpoints over all services")
                 places = behind.setdefault((metadata["namespace"], owner, *_get_port_name(port)), set())
                 places.update(_list_endpoints(one.get("endpoints") or (), int(port["port"])))
     found: dict[str, list[str]] = {}
