@@ -16,7 +16,8 @@ describe_link() {
       port=$(word_after dev "$(find_mac br "$device")")
       [ -z "$port" ] || say "port $(show_link "$port")" ;;
     *@if*" veth "*)
-      [ "$flow_pid" != 0 ] || return 0
+      # The ends are matched by their indexes, which anybody can choose in a user namespace of their own.
+      [ "$flow_pid" != 0 ] && [ "/proc/$flow_pid/ns/user" -ef /proc/self/ns/user ] || return 0
       index=${link#*: }; index=${index%%:*}; index=${index##*@if}
       case $index in '' | *[!0-9]*) return 0 ;; esac
       other=$(ip -d -o link show | grep -m 1 "^$index: [^ ]*@if${link%%:*}: ") || return 0
