@@ -21,7 +21,6 @@ from tests.accuracy.campaign import run_trials, select_faults
 from tests.accuracy.description import SITES, load_description
 from tests.accuracy.grading import Grade, grade_answer
 from tests.accuracy.report import format_details, format_line, format_totals
-from tests.accuracy.screening import screen
 from tests.accuracy.site import unavailable_reason
 from tests.accuracy.trial import PATH, RUN_ALL, WITH_HISTORY, WITHOUT_HISTORY, Plan, Trial
 
@@ -88,8 +87,7 @@ def measure(arguments: argparse.Namespace) -> Iterator[Trial]:
     description = load_description(arguments.site)
     done = {trial.fault.name for trial in saved}
     faults = [one for one in select_faults(description, arguments.fault, arguments.seed) if one.name not in done]
-    print(f"{len(faults)} faults to try; screening the sysctls among them", file=sys.stderr)
-    faults = screen(description, faults, arguments.jobs)
+    print(f"{len(faults)} candidate faults", file=sys.stderr)
     count = arguments.count - sum(not trial.skipped for trial in saved) if arguments.count else len(faults)
     plan = Plan(description, MODES[arguments.history], COMMANDS[arguments.command], arguments.show)
     for trial in run_trials(plan, faults, count, arguments.jobs):

@@ -1,13 +1,14 @@
 """Selects faults and tries them, several at a time."""
 
 import hashlib
-from collections import deque
 from collections.abc import Iterator, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from fnmatch import fnmatchcase
+from itertools import islice
 
 from tests.accuracy.description import Description
 from tests.accuracy.faults import Fault, list_faults
+from tests.accuracy.screening import screen
 from tests.accuracy.site import build_site
 from tests.accuracy.trial import Plan, Trial, run_trial
 
@@ -21,12 +22,14 @@ def select_faults(description: Description, patterns: Sequence[str], seed: int) 
 
 def run_trials(plan: Plan, faults: Sequence[Fault], count: int, jobs: int) -> Iterator[Trial]:
     """Start faults in their order, until `count` of them had an impact."""
-    waiting = deque(faults)
+    waiting = screen(plan.description, faults, jobs)
     running: set[Future[Trial]] = set()
     with ThreadPoolExecutor(jobs) as pool:
-        while count > 0 and (waiting or running):
-            while waiting and len(running) < min(count, jobs):
-                running.add(pool.submit(run_trial, plan, waiting.popleft()))
+        while count > 0:
+            room = min(count, jobs) - len(running)
+            running |= {pool.submit(run_trial, plan, fault) for fault in islice(waiting, room)}
+            if not running:
+                return
             finished, running = wait(running, return_when=FIRST_COMPLETED)
             for trial in map(Future.result, finished):
                 count -= not trial.skipped

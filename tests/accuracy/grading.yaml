@@ -32,7 +32,8 @@ names:
     - [<address>, 'no longer has|does not have|has lost|lost (its|the) address|is missing|was (removed|deleted)']
     - [<address>, <wrong>, 'instead of|changed|→']
   prefix: [['<interface>|<address>', '/<length>', 'prefix|netmask|overlaps']]
-  route:delete: [[<network>, 'no (default )?route|route.* (is missing|was (removed|deleted))']]
+  route:delete:  # a missing route is never an "Invalid argument"
+    - [<network>, 'no (default )?route|route.* (is missing|was (removed|deleted))', '^(?!.*Invalid argument)']
   route:blackhole: [[<network>, 'blackhole']]
   route:gateway: [[<wrong>, 'route|gateway', 'wrong|instead of|changed|→|differs|other hosts']]
   neighbor:alter: [[<address>, <wrong>]]

@@ -53,6 +53,7 @@
   answers:
     - {why: an address in the network, grade: named, path: [[gw-1, path-no-route, "has no route to 10.2.0.80: unreachable"]]}
     - {why: the network, grade: named, path: [[gw-1, new-finding, the route to 10.2.0.0/24 was deleted]]}
+    - {why: a rejected source, grade: "false", path: [[gw-1, path-no-route, "has no route to 10.2.0.1: Invalid argument"]]}
     - {why: an address elsewhere, grade: "false", path: [[gw-1, path-no-route, has no route to 10.3.0.80]]}
 
 - fault: {place: gw-1, kind: route, change: blackhole, terms: {network: 10.2.0.0/24}}

@@ -3,7 +3,7 @@
 This only saves time. Each suspect is then tried alone on a new site, like every other fault.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from itertools import groupby
@@ -13,18 +13,24 @@ from tests.accuracy.faults import Fault
 from tests.accuracy.site import Site, build_site
 
 RECOVERY_SECONDS = 3
+BATCH = 500
+"""Faults that are screened at a time, so that a small sample does not wait for all of them."""
 
 
-def screen(description: Description, faults: Sequence[Fault], jobs: int) -> list[Fault]:
-    """The faults without the sysctls that have no impact."""
-    sysctls = sorted((fault for fault in faults if fault.undo), key=_group_key)
-    groups = [list(group) for _, group in groupby(sysctls, _group_key)]
-    with ThreadPoolExecutor(jobs) as pool:
-        suspects = {fault.name for found in pool.map(partial(_bisect, description), groups) for fault in found}
-    return [fault for fault in faults if not fault.undo or fault.name in suspects]
+def screen(description: Description, faults: Sequence[Fault], jobs: int) -> Iterator[Fault]:
+    """The faults in their order, without the sysctls that have no impact."""
+    for start in range(0, len(faults), BATCH):
+        batch = faults[start : start + BATCH]
+        sysctls = sorted((fault for fault in batch if fault.undo), key=_group_key)
+        groups = [list(group) for _, group in groupby(sysctls, _group_key)]
+        with ThreadPoolExecutor(jobs) as pool:
+            suspects = {fault.name for found in pool.map(partial(_bisect, description), groups) for fault in found}
+        yield from (fault for fault in batch if not fault.undo or fault.name in suspects)
 
 
 def _bisect(description: Description, faults: list[Fault]) -> list[Fault]:
+    if len(faults) == 1:
+        return faults
     suspects: list[Fault] = []
     groups = [faults]
     while groups:
