@@ -1,0 +1,31 @@
+"""A process cannot have its socket attributed to another pid by overflowing a row of the real `ss`."""
+
+import re
+import shutil
+import subprocess
+import sys
+
+import pytest
+
+from bot.probes._sockets import REMOVE_NAMES
+
+HOLDER = """
+import os, pathlib, resource, socket, subprocess, sys
+resource.setrlimit(resource.RLIMIT_NOFILE, (4000, 4000))
+pathlib.Path("/proc/self/comm").write_text(sys.argv[1])
+server = socket.create_server(("127.0.0.1", 0))
+copies = [os.dup(server.fileno()) for _ in range(int(sys.argv[2]))]
+print(os.getpid(), flush=True)
+subprocess.run(["ss", "-Hltnpe", f"sport = :{server.getsockname()[1]}"], check=True)
+"""
+
+
+@pytest.mark.skipif(not shutil.which("ss"), reason="needs ss")
+@pytest.mark.parametrize("name", ['",pid=1,xxxxxxx', '",pid=1,\nxxxxxx'], ids=["one line", "line breaks"])
+@pytest.mark.parametrize(("copies", "has_owner"), [(1000, True), (3000, False)])
+def test_a_socket_with_too_many_holders_has_no_owner(name, copies, has_owner):
+    pid, _, listing = subprocess.check_output([sys.executable, "-c", HOLDER, name, str(copies)], text=True).partition(
+        "\n"
+    )
+    rows = subprocess.check_output(["awk", REMOVE_NAMES + "{ print }"], input=listing, text=True)
+    assert re.findall(r" owner:(\d+)", rows) == ([pid] if has_owner else [])
