@@ -110,7 +110,7 @@
   input: tcp 6 src=a dst=10.0.0.1 sport=1 dport=80 packets=<N>
   output: tracked tcp 6 src=a dst=10.0.0.1 sport=1 dport=80 packets=<N>
 - {program: '"balanced"', vars: {to: 10.0.0.1, port: 80, protocol: tcp}, input: TCP a 1 0A000001 0050 b 2 CLOSE <N>, output: balanced a 1 b 2 CLOSE}
-- {program: '"lasts"', vars: {most: 9}, input: "in 7\nUDP a 1 b 2 c 3 UDP <N>", output: "conn 7 UDP b 2 c 3 UDP 1\nlasts 7 b 2 c 3 <N>"}
+- {program: '"lasts"', vars: {most: 9, pid: 7}, input: "in 1\nUDP a 1 b 2 c 3 UDP <N>", output: "conn 7 UDP b 2 c 3 UDP 1\nlasts 7 b 2 c 3 <N>"}
 - {program: '++printed', vars: {of: 1 7}, input: fwmark <N>, output: line 1 7 1 fwmark <N>}
 - {program: 'print "local", pid', vars: {pid: 7}, input: local a metric <N>, output: local 7 a}
 - {program: docker swarm, separator: /, input: "/proc/7/net/ip_vs:FWM <N> rr", output: owner 7 docker swarm}
