@@ -16,6 +16,8 @@ _LINE_LENGTH = 100
 """A longer line counts as several, because a file with one huge line can be included many times."""
 _LINE_WORDS = 8
 """So does a line with more words, because each word is an object in memory."""
+_LINE_COMPARISONS = 10_000
+"""An `include` with a wildcard counts as a line for each so many characters that it may have to compare."""
 _MAX_EXPANDED_LENGTH = 1024
 MAX_SERVERS = 100_000
 """Groups multiply the real servers of a block by the addresses of the group."""
@@ -69,6 +71,7 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str, b
     variables: dict[str, str] = {}
     includes = MAX_FILES
     names = sorted(files, reverse=True)
+    name_characters = sum(map(len, names))
     split: dict[str, list[tuple[int, str]]] = {}
 
     def opened(name: str) -> tuple[str, Iterator[tuple[int, str]]]:
@@ -103,6 +106,8 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str, b
                 raise ParseError(f"more than {MAX_FILES} `include` lines in the configuration")
             directory = re.sub(r"[*?[]", r"[\g<0>]", path.rpartition("/")[0])  # its name is not a pattern
             pattern = words[1] if words[1].startswith("/") else f"{directory}/{words[1]}"
+            if "*" in pattern:
+                budget.lines -= len(pattern) * name_characters // _LINE_COMPARISONS
             under = {at for at, _ in stack}
             stack += [opened(name) for name in names if name not in under and fnmatchcase(name, pattern)]
             continue

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from bot.core.visit.probe import Reading
-from bot.probes._keepalived_files import define_readers
+from bot.probes._keepalived_files import UNRESOLVED, Budget, define_readers, read_statements
 from bot.probes._unprivileged import UNPRIVILEGED
 from bot.probes.ipvs import IpvsFacts, parse
 from bot.probes.ipvs.keepalived import FILTER
@@ -167,3 +167,10 @@ def test_daemons_share_one_budget_and_the_hosts_is_read_first(configuration: str
     tables = parse_with_tenants(configuration, daemons=3).tables
     assert not tables["4026532000"].keepalived_config_complete
     assert tables["4026531840"].keepalived_config_complete
+
+
+def test_wildcard_includes_are_charged_to_the_budget() -> None:
+    files = {f"/{number:a>250}": [] for number in range(100)}
+    files["/main"] = [(number, f"include /*{'[ab]' * 45}b*") for number in range(900)]
+    *_, last = read_statements(files, "/main", Budget())
+    assert (last.words, last.line < 200) == ([UNRESOLVED], True)

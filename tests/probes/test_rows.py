@@ -129,4 +129,4 @@ def test_a_virtual_server_group_expands_to_its_services(member: str, port: str, 
     text = f"virtual_server_group G {{ {member} }}\n"
     text += f"virtual_server group G {{\nprotocol TCP\nreal_server 10.0.2.2 {port}\n}}"
     config = parse_config(9, {"main": list(enumerate(text.splitlines(), 1))}, Budget())
-    assert {service: found[0].port for (service, _), found in config.servers.items()} == services
+    assert {service: next(iter(found)) for (service, _), found in config.servers.items()} == services

@@ -34,28 +34,30 @@ class AddressSet:
 
     alone: frozenset[str]
     wide: tuple[ipaddress.IPv4Network | ipaddress.IPv6Network, ...]
+    versions: frozenset[int] = frozenset()
+    """The IP versions of which an address or a network was read."""
 
     @staticmethod
     def of(places: Iterable[str]) -> "AddressSet":
         """Build from addresses and networks. Raises ParseError."""
         unique = frozenset(places)
         try:
-            alone = frozenset(str(ipaddress.ip_address(place)) for place in unique if "/" not in place)
+            alone = [ipaddress.ip_address(place) for place in unique if "/" not in place]
             wide = [ipaddress.ip_network(place, strict=False) for place in sorted(unique) if "/" in place]
         except ValueError as error:
             raise ParseError(f"expected local addresses: {error}"[:100]) from None
-        return AddressSet(alone, tuple(wide[:_MOST_WIDE]))
+        wide = wide[:_MOST_WIDE]
+        versions = {address.version for address in alone} | {network.version for network in wide}
+        return AddressSet(frozenset(map(str, alone)), tuple(wide), frozenset(versions))
 
     def has(self, address: str) -> bool | None:
         """Return whether an address is local; None when no address of its family was read."""
         if address in self.alone:
             return True
         wanted = ipaddress.ip_address(address)
-        same = [network for network in self.wide if network.version == wanted.version]
-        if any(wanted in network for network in same):
-            return True
-        mark = ":" if wanted.version == 6 else "."  # noqa: PLR2004 - IPv6
-        return False if same or any(mark in one for one in self.alone) else None
+        if wanted.version not in self.versions:
+            return None
+        return any(wanted in network for network in self.wide)
 
 
 @dataclass(frozen=True, slots=True)

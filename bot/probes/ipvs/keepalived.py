@@ -52,14 +52,14 @@ class LvsConfig:
     complete: bool
     """Whether everything was understood. Only then does a missing server prove that keepalived does not manage it."""
     timeouts_place: str = ""
-    servers: dict[tuple[str, str], list[ConfiguredServer]] = field(default_factory=dict)
-    """By name of the virtual service and IP address of the real server."""
+    servers: dict[tuple[str, str], dict[int, ConfiguredServer]] = field(default_factory=dict)
+    """By name of the virtual service and IP address of the real server, and then by port."""
 
     def find_server(self, service: str, row: RealServerRow) -> ConfiguredServer | None:
         """Return the entry behind a row of the kernel's table, if there is one."""
-        entries = self.servers.get((service, row.at.address), ())
+        entries = self.servers.get((service, row.at.address), {})
         # Without NAT, keepalived replaces the configured port with that of the service.
-        return next((one for one in entries if one.port == row.at.port or row.forward != "Masq"), None)
+        return entries.get(row.at.port) if row.forward == "Masq" else next(iter(entries.values()), None)
 
 
 def parse_config(pid: int, files: Mapping[str, Sequence[tuple[int, str]]], budget: Budget) -> LvsConfig:
@@ -74,7 +74,7 @@ def parse_config(pid: int, files: Mapping[str, Sequence[tuple[int, str]]], budge
     for block in root.find("virtual_server"):
         try:
             for service, address, server in _list_servers(block, groups):
-                config.servers.setdefault((service, address), []).append(server)
+                config.servers.setdefault((service, address), {}).setdefault(server.port, server)
                 budget.servers -= 1
                 if budget.servers < 0:
                     config.complete = False
