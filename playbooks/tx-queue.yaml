@@ -188,8 +188,8 @@ findings:
       shaper: ([q.kind] + q.ancestors).exists(kind, kind in ["tbf", "htb", "hfsc", "cbq", "cake", "fq_codel"])
       # A shaper drops packets on purpose, to slow senders down. That is harmless while they are TCP and do not stall.
       harmless: >-
-        shaper && q.packets > q.drops && 10 * delta(q.netns, "OutSegs") >= 9 * q.packets
-        && delta(q.netns, "TCPTimeouts") == 0
+        shaper && q.packets > q.drops && 2.0 * rate(q.netns, "OutSegs") * qdisc.seconds >= double(q.packets)
+        && 100 * delta(q.netns, "TCPTimeouts") <= q.drops
     # A queue that holds packets and sends none is reported as `tx-queue-stuck`.
     where: q.packets > 0 || q.qlen == 0
     when: (q.drops >= 10 && share > 0.01) || (q.drops >= 3 && q.packets == 0) || full
@@ -246,7 +246,7 @@ findings:
       - >-
         fq_codel and similar qdiscs drop an occasional packet on purpose to slow senders down. Drop rates up to 1% are
         ignored.
-      - If a shaper is only slowing down this host's own TCP transfers, and none of them times out, the severity is info.
+      - If a shaper is mostly slowing down this host's own TCP transfers, and they hardly ever time out, the severity is info.
     sources:
       - tc(8); linux net/sched
 

@@ -678,9 +678,9 @@ sockets-held-by-kernel:
 qdisc-drops:
   given: {q: {packets: 100, drops: 0, limit: 1000, qlen: 0, qlen_before: 0, netns: ns, kind: pfifo, ancestors: []}}
   pairs:
-    - {q.kind: tbf, q.drops: 20, delta(OutSegs): X, delta(TCPTimeouts): 0, 89: warning, 90: info}
-    - {q.kind: tbf, q.drops: 20, delta(OutSegs): 100, delta(TCPTimeouts): X, 0: info, 1: warning}
-    - {q.kind: tbf, q.drops: X, delta(OutSegs): 100, delta(TCPTimeouts): 0, 99: info, 100: warning}
+    - {q.kind: tbf, qdisc.seconds: 1.0, q.drops: 20, rate(OutSegs): X, delta(TCPTimeouts): 0, 49.99: warning, 50.0: info}
+    - {q.kind: tbf, qdisc.seconds: 1.0, q.packets: 900, q.drops: X, rate(OutSegs): 900.0, delta(TCPTimeouts): 1, 99: warning, 100: info}
+    - {q.kind: tbf, qdisc.seconds: 1.0, q.drops: X, rate(OutSegs): 100.0, delta(TCPTimeouts): 0, 99: info, 100: warning}
     - {q.drops: X, 9: healthy, 10: warning}
     - {q.drops: 10, q.packets: X, 989: warning, 991: healthy}
     - {q.packets: 0, q.drops: X, 2: healthy, 3: warning}

@@ -10,7 +10,7 @@ facts:
   tcp_ext:
     seconds: 3.0
     namespaces:
-      "1": {value: {OutSegs: 68789, TCPTimeouts: 0}, delta: {OutSegs: 5107, TCPTimeouts: 0}}
+      "1": {value: {OutSegs: 68789, TCPTimeouts: 0}, delta: {OutSegs: 5107, TCPTimeouts: 0}, rate: {OutSegs: 1702.0}}
   qdisc:
     seconds: 3.0
     queues:
