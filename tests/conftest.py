@@ -62,9 +62,9 @@ program.HEAD = program.HEAD.replace("renice -n 19", "renice -n 0")
 WAITING = (
     ("lab/", "machines/"),
     (
-        "accuracy/", "e2e/", "demo/", "engine/path/", "adapters/ssh/", "adapters/http/test_restart.py", "cli/test_sweep.py",
+        "e2e/", "demo/", "engine/path/", "adapters/ssh/", "adapters/http/test_restart.py", "cli/test_sweep.py",
         "adapters/store/test_processes.py", "core/visit/test_visit.py", "core/change/test_host_program",
-        "actions/test_on_real_kernels.py", "probes/test_resolver.py",
+        "actions/test_on_real_kernels.py", "probes/test_resolver.py", "accuracy/",
     ),
 )  # fmt: skip
 """Tests that mostly wait: for whole kernels, and for other hosts or a limit of time."""
