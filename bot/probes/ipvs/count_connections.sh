@@ -15,7 +15,7 @@ read_connections() { # pid
 
 # Each table has its own awk, because a SIP Call-ID can contain line breaks and so could begin another table.
 # shellcheck disable=SC2154 # set by other parts of the program: tables
-for pid in $tables; do
+counted=$(for pid in $tables; do
   read_connections "$pid" | awk -v pid="$pid" -v most="$MAX_CONNECTIONS" '
     $1 == "cut" { cut = 1; next }
     $1 != "Pro" && NF > 8 { n[$1 " " $4 " " $5 " " $6 " " $7 " " $8]++; if (++rows >= most) cut = 1 }
@@ -25,7 +25,8 @@ for pid in $tables; do
       for (key in lasts) print "lasts", pid, key, lasts[key]
       if (cut) print "cut", pid, rows + 0
     }'
-done
+done)
+[ -z "$counted" ] || printf '%s\n' "$counted" # test_servers.sh reads it too
 for pid in $tables; do
   # shellcheck disable=SC2086 # split into words on purpose
   { read -r _; read -r _; read -r totals; } <"/proc/$pid/net/ip_vs_stats" && echo "total" "$pid" $totals
