@@ -17,6 +17,7 @@ function read_links(tables,   command, rows, table, pid) {
   # GNU find is cheaper than ls. It prints line breaks in a file name, so the name is cut too short to imitate a row.
   if (with_ls) command = ENVIRON["LIST_DESCRIPTORS"] "list_descriptors" tables
   else command = "exec find" tables " -printf '%h %f %.24l\\n' 2>/dev/null"
+  table = "none" # an unset variable would equal a forged row that begins with 0
   while ((command | getline) > 0) {
     rows++
     if ($1 != table) {
