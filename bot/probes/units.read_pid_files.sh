@@ -13,6 +13,8 @@ find_service() { # pid file; sets $service
   # A service's own directory speaks only for that service: /run/redis/redis-server.pid.
   if [ "$directory" != /run ] && ! is_named_by_root "$1"; then
     case $service in "${directory##*/}"*) ;; *) service=${directory##*/} ;; esac
+    # Nor for a service with a similar name that has its own place, such as redis-sentinel.
+    [ ! -e "/run/$service.pid" ] && [ ! -d "/run/$service" ] || service=${directory##*/}
   fi
   for service in "$service" "${service%d}" "${directory##*/}"; do
     [ ! -f "/etc/init.d/$service" ] || [ ! -x "/etc/init.d/$service" ] || return 0

@@ -30,6 +30,7 @@ write() { echo "$3" >"$1"; chown "$2" "$1"; }
         ("write redis/redis-server.pid 4242 999999", {"redis-server": False}),
         ("write redis/redis-server.pid 4242 $of_root", {"redis-server": False}),
         ("write redis/redis-server.pid 4242 0$of_root", {"redis-server": False}),
+        ("write redis-server.pid 0 999999; write redis/redis-server.pid 4242 $of_user", {"redis-server": False}),
         ("write lock/database.pid 4242 $of_user", {}),
         ("write redis/database.pid 4242 $of_user", {}),
         ("write shared/database.pid 0 $of_root", {"database": True}),
