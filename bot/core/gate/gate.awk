@@ -172,6 +172,7 @@ function look_up(kind, id,   source, name) { # the name that limits use for a pi
     source | getline name; close(source); sub(/-[0-9a-f]+[.]log$/, "", name)
   }
   gsub(/[^A-Za-z0-9_.:@-]/, "_", name)
+  gsub(/[.][.]/, "__", name) # in a rule, two dots are a range
   return name == "" ? "-" : name
 }
 function deny(why) { if (DENIED == "") DENIED = why }
