@@ -13,7 +13,7 @@ from typing import Annotated, Literal, TypeVar
 
 from pydantic import Field
 
-from bot.core.firewall.decision import Decision, Verdict, decide, parse_ruleset
+from bot.core.firewall.decision import Decision, Verdict, decide, find_remaining_denials, parse_ruleset
 from bot.core.firewall.packet import Address, Packet, Route
 from bot.core.firewall.rules import Rule, find_service
 from bot.core.firewall.walk import Outcome, Walk
@@ -114,6 +114,10 @@ class FlowFilterFacts(Facts):
     """Rules on its path that deny above a rate or a number of connections."""
     unread: list[str] = Field(default=[])
     """Reasons why the rules are incomplete. Both verdicts are then unknown."""
+    next_denial: Annotated[FlowDenial | None, NONE] = None
+    """What would still deny the request if the chain of `decided_by` accepted it; null if nothing certainly would."""
+    next_reply_denial: Annotated[FlowDenial | None, NONE] = None
+    """What would deny the reply once the request is accepted; null if nothing certainly would."""
 
 
 SCRIPT = (
@@ -153,7 +157,14 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> FlowFilterFacts:  #
     except ValueError:
         raise ParseError(f"expected a connection and its routes, got {lines[0][:60]!r}") from None
     ruleset = parse_ruleset([line for line in lines[1:] if not line.startswith("route ")])
-    return _build_facts(decide(Walk(ruleset, routes, marks_route="marks" in lines), packet), lost)
+    walk = Walk(ruleset, routes, marks_route="marks" in lines)
+    decision = decide(walk, packet)
+    facts = _build_facts(decision, lost)
+    if facts.decided_by is None:
+        return facts
+    request, reply = find_remaining_denials(walk, packet, decision.request.denials[-1])
+    remaining = {"next_denial": request and _describe(request), "next_reply_denial": reply and _describe(reply)}
+    return facts.model_copy(update=remaining)
 
 
 def _parse_routes(lines: Sequence[str]) -> dict[Address, Route]:

@@ -12,6 +12,7 @@ from bot.core.firewall.walk import Outcome, TooComplexError, Walk
 
 MAX_LIMITS = 20
 MAX_REPLIES = 50
+MAX_ALLOW_RULES = 3
 
 
 class Verdict(NamedTuple):
@@ -86,6 +87,21 @@ def decide(walk: Walk, packet: Packet) -> Decision:
         rate_limits=limits,
         unread=unread,
     )
+
+
+def find_remaining_denials(walk: Walk, packet: Packet, denial: Outcome) -> tuple[Outcome | None, Outcome | None]:
+    """What would certainly still deny the request, and the reply, if the denying chains accepted the request first."""
+    blocking = [denial]
+    for _ in range(MAX_ALLOW_RULES):
+        rules = [outcome.rule for outcome in blocking if outcome.rule]
+        chains = tuple(walk.ruleset.chains[rule.tool, rule.table, rule.chain] for rule in rules)
+        decision = decide(replace(walk, allowed_in=chains), packet)
+        if decision.request.kind not in ("drop", "reject"):
+            break
+        blocking.append(decision.request.denials[-1])
+    request = blocking[1] if len(blocking) > 1 else None
+    reply = decision.reply.denials[-1] if decision.reply.kind in ("drop", "reject") else None
+    return request, reply
 
 
 def _summarize(outcomes: Sequence[Outcome], *, complete: bool) -> Verdict:

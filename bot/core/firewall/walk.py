@@ -41,6 +41,8 @@ class Walk:
     routes: Mapping[Address, Route]
     marks_route: bool = False
     exceeded: Rule | None = None
+    allowed_in: tuple[Chain, ...] = ()
+    """Chains that are evaluated as if their first rule accepted the request, but not its reply."""
     limits: dict[Rule, Limit] = field(default_factory=dict, init=False)
     """The rate limits that packets have passed through."""
     translated: list[Outcome] = field(default_factory=list, init=False)
@@ -138,6 +140,8 @@ class Walk:
             yield outcome
 
     def _pass_chain(self, chain: Chain, packet: Packet, depth: int) -> list[Outcome]:
+        if chain in self.allowed_in and not packet.reply:
+            return [Outcome("accept", packet)]
         outcomes: list[Outcome] = []
         packets = [packet]
         for rule in chain.rules:
