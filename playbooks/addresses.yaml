@@ -18,11 +18,19 @@ findings:
         o.identity.hostname != identity.hostname) && (o.addresses.gateway_mac == addresses.gateway_mac ||
         o.addresses.gateway_mac == "" || addresses.gateway_mac == "") && o.addresses.uplink.exists(b, b.address ==
         a.address && b.network == a.network)).map(o, o.host)
+      # VirtualBox and QEMU give each guest its own NAT network, with the same gateway MAC address in all of them.
+      private_network: addresses.gateway_mac.matches("^52:54:00:12:35:0[02]$|^52:55:0a:")
+      # The MAC addresses of VRRP, HSRP and Azure gateways are the same on unrelated networks too.
+      ambiguous_gateway: addresses.gateway_mac.matches("^$|^00:00:5e:00:01:|^00:00:0c:(07:ac|9f:f)|^12:34:56:78:9a:bc$")
+      same_network: >-
+        others.exists(o, o.host in holders && (!ambiguous_gateway && o.addresses.gateway_mac == addresses.gateway_mac ||
+        addresses.neighbours.exists(n, n != addresses.gateway && n in o.addresses.neighbours &&
+        addresses.neighbours[n] != addresses.gateway_mac && addresses.neighbours[n] == o.addresses.neighbours[n])))
     # The vrrp playbook checks virtual addresses.
     where: '!keepalived.instances.exists(i, a.address in i.addresses)'
-    when: holders.size() > 0
+    when: holders.size() > 0 && !private_network
     whole: true
-    severity: critical
+    severity: {critical: same_network, else: warning}
     scope:
       interface: a.interface
       address: a.address
@@ -31,13 +39,14 @@ findings:
       network: a.network
       gateway: addresses.gateway
       gateway_mac: addresses.gateway_mac
-    say: "{a.address} ({a.interface}) is also configured on {holders}"
+    say: "{a.address} ({a.interface}) is also configured on {holders}{same_network ? '' : ', which may be on the same network'}"
     because: >-
-      Two machines are answering ARP for the same address. Neighbours cache the most recent reply, so connections break whenever the cached MAC address changes. Common causes are a cloned machine, a static address inside the DHCP range, or an address
+      {same_network ? "Two" : "If both hosts are on one network, which is not proven, two"} machines are answering ARP
+      for the same address. Neighbours cache the most recent reply, so connections break whenever the cached MAC address changes. Common causes are a cloned machine, a static address inside the DHCP range, or an address
       that was moved without being removed from the old host.
     harm: connections to {a.address} may fail intermittently
     relief: "{a.address} is on only one host again"
-    short: This host and {holders} are both answering ARP for the address.
+    short: 'This host and {holders} {same_network ? "are both answering ARP for" : "both have"} the address.'
     units:
       also_on: {label: Also on}
       network: {label: Network}
@@ -46,12 +55,16 @@ findings:
     by_hand:
       - say: On both hosts, check how the address was assigned. "dynamic" means DHCP
         run: "ip address show to {a.address}"
-      - say: Decide which host keeps the address, and configure a different one on the other host
-      - say: Remove the address from the host that is giving it up. Use the console if your session depends on it
-        run: 'ip addr del $(ip -o addr show to {a.address} | awk ''{{print $4,"dev",$2}}'')'
+      - say: '{same_network ? "" : "Check whether another machine answers for the address on this network"}'
+        run: "arping -D -c 3 -I {a.interface} {a.address}"
+      - say: >-
+          {same_network ? "Decide which host keeps the address, and give the other one a new address in its network
+          configuration. Do not just delete it: an interface loses its routes, including the default route, with its last
+          address" : ""}
     explains: [path-address-conflict]
     looks_like:
       - "The same private address at two sites is not reported. netdiag tells the sites apart by the gateway's MAC address."
+      - If that MAC address is unknown or a virtual one, and the hosts have no neighbour in common, this is only a warning.
       - netdiag only compares hosts that you diagnose together. Use `arping -D` to find a conflict with any other machine.
       - This check covers IPv4 only. `ipv6-duplicate-address` covers IPv6.
     sources:
