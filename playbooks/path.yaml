@@ -176,6 +176,82 @@ findings:
         run: >-
           ss -K src {flow_route.lost_address.contains(":") ? "[" + flow_route.lost_address + "]" : flow_route.lost_address}
 
+  - id: path-address-missing
+    title: The server does not have its address
+    traits: {layer: address, explains: [path-next-hop-silent]}
+    when: flow_attempts.compared.address_missing
+    severity: critical
+    scope: {to: flow_route.to, server: flow_route.to}
+    say: "does not have the address {flow_route.to}, at which the previous hop expects it"
+    because: >-
+      The inventory or the previous hop's neighbour entry places {flow_route.to} on this host, but none of its
+      interfaces has that address. It was removed, its DHCP lease expired, or it moved in a failover.
+    harm: "{flow_route.to} is unreachable"
+    relief: "{flow_route.to} is reachable again"
+    short: "The address {flow_route.to} is missing."
+    looks_like: ["A public address that a cloud network translates is not on the host either, and is not reported."]
+    sources: [ip-address(8)]
+    by_hand:
+      - say: Compare the host's addresses with its network configuration, and restore the missing one
+        run: ip address show
+
+  - id: path-no-carrier
+    title: The outgoing interface has no carrier
+    traits: {layer: link, explains: [path-next-hop-silent, path-answers-lost]}
+    let:
+      # A bridge without containers has no carrier either, and there the route is at fault. A veth has its own finding.
+      dead: >-
+        (flow_route.back == null ? [flow_route.forth] : [flow_route.forth, dyn(flow_route.back)]).filter(side,
+        side.no_carrier && side.port == null && (side.kind != "bridge" || side.interface == flow_route.gateway_interface))
+      link: dead[0].interface
+      replies: '!flow_route.forth.no_carrier'
+    when: size(dead) > 0
+    severity: critical
+    scope: {to: flow_route.to, interface: link}
+    evidence: {route: "dead[0].route"}
+    say: >-
+      routes {replies ? "its replies to " + flow_route.source : "packets for " + flow_route.to} out of {link}, which has
+      no carrier
+    because: >-
+      The cable is unplugged, or the port at the other end is down. The kernel keeps using the routes of an interface
+      without a carrier, even if another interface is on the same subnet, unless ignore_routes_with_linkdown is set.
+    harm: "traffic through {link} is being lost"
+    relief: "{link} has a carrier again"
+    short: "{link} has no carrier."
+    units:
+      route: {label: Matching route}
+    looks_like: ["If the interface has a carrier and the next hop is still silent, the fault is beyond the link."]
+    sources: [ip-link(8), https://docs.kernel.org/networking/operstates.html]
+    by_hand:
+      - say: Check the cable and the port at the other end
+        run: "ip link show dev {link}"
+
+  - id: path-tunnel-to-self
+    title: The tunnel ends on this host
+    traits: {layer: route}
+    let:
+      out: flow_route.forth
+    when: out.tunnel_remote != "" && flow_attempts.compared.tunnel_to_self
+    severity: critical
+    scope: {to: flow_route.to, interface: out.interface}
+    evidence: {tunnel_remote: out.tunnel_remote}
+    say: >-
+      sends the connection into the tunnel {out.interface}, whose remote endpoint {out.tunnel_remote} is this host's own
+      address
+    because: >-
+      The encapsulated packets never leave this host. An overlay network does this if its agents publish an address
+      that is the same on every node, such as that of a hypervisor's NAT interface.
+    harm: "{flow_route.to} is unreachable through {out.interface}"
+    relief: "{flow_route.to} is reachable again"
+    short: "The remote endpoint of {out.interface} is this host's own address {out.tunnel_remote}."
+    units:
+      tunnel_remote: {label: Tunnel endpoint}
+    looks_like: ["If the endpoint is another host's address, check whether the tunnel's packets arrive there."]
+    sources: [ip-link(8), bridge(8)]
+    by_hand:
+      - say: Configure the tunnel, or the overlay's agent on each node, with the address at which the other nodes reach it
+        run: "ip -d link show dev {out.interface}"
+
   - id: path-veth-detached
     title: The container's veth is down or detached
     traits: {layer: link, explains: [path-next-hop-silent, path-answers-lost], fix_in: host}
@@ -222,7 +298,9 @@ findings:
         flow_route.card : side.next_hop == flow_route.to && flow_attempts.compared.next_host != "" && side.kind ==
         "bridge" && side.interface != flow_route.gateway_interface && size(flow_attempts.compared.backends) == 0
       peer: side.next_hop
-    when: side.neighbour in ["FAILED", "INCOMPLETE"] && exists
+      # No neighbour answers on a dead link. A bridge without containers has no carrier, but still takes the route.
+      unplugged: side.no_carrier && (side.kind != "bridge" || side.interface == flow_route.gateway_interface)
+    when: side.neighbour in ["FAILED", "INCOMPLETE"] && exists && !unplugged
     severity: critical
     scope: {to: flow_route.to, next_hop: peer}
     evidence: {route: side.route, gateway: flow_route.gateway}
@@ -486,6 +564,11 @@ findings:
         : d.owner == "firewalld" ? (d.direction == "in" && d.zone != "" ? "firewalld" : "firewalld policy")
         : d.owner == "Docker" && d.tool != "nft" && d.table == "filter" ? "Docker"
         : d.owner in ["", "Docker"] ? (d.tool == "nft" ? "nft" : "iptables") : d.owner
+      # what would still block the connection after the first advised rule, in either direction
+      also: 'tool == "" ? null : flow_filter.next_denial'
+      back: 'reply ? dyn(d) : tool == "" ? null : flow_filter.next_reply_denial'
+      stateless: flow_filter.untracked || back.table == "raw" || back.table.endsWith(" raw")
+      family: 'flow_route.to.contains(":") ? "ip6" : "ip"'
       rich_rule: >-
         "rule priority=-32768 family=" + (d.source.contains(":") ? "ipv6" : "ipv4") + " source address=" + d.source + "
         destination address=" + d.destination + " port port=" + string(d.port) + " protocol=" + flow_route.protocol + "
@@ -553,10 +636,30 @@ findings:
         run: >-
           nft insert rule {d.table} {d.chain} {d.source.contains(":") ? "ip6" : "ip"} saddr {d.source}
           {d.source.contains(":") ? "ip6" : "ip"} daddr {d.destination} {flow_route.protocol} dport {string(d.port)} accept
-      - say: '{reply && d.tool == "nft" ? "Add a rule that accepts replies on established connections" : ""}'
-        run: "nft insert rule {d.table} {d.chain} ct state established,related accept"
-      - say: '{reply && d.tool != "nft" ? "Add a rule that accepts replies on established connections" : ""}'
-        run: "{d.tool} -t {d.table} -I {d.chain} -m conntrack --ctstate ESTABLISHED,RELATED -j ACCEPT"
+      - say: >-
+          {also != null && also.tool != "nft" ? "Allow it in " + also.table + " " + also.chain + " too, which would block
+          it next" : ""}
+        run: >-
+          {also.tool} -t {also.table} -I {also.chain} -s {also.source} -d {also.destination} -p {flow_route.protocol}
+          --dport {string(also.port)} -j ACCEPT
+      - say: >-
+          {also != null && also.tool == "nft" ? "Allow it in " + also.table + " " + also.chain + " too, which would block
+          it next" : ""}
+        run: >-
+          nft insert rule {also.table} {also.chain} {family} saddr {also.source} {family} daddr {also.destination}
+          {flow_route.protocol} dport {string(also.port)} accept
+      - say: '{back != null && !stateless && back.tool == "nft" ? "Add a rule that accepts replies on established connections" : ""}'
+        run: "nft insert rule {back.table} {back.chain} ct state established,related accept"
+      - say: '{back != null && !stateless && back.tool != "nft" ? "Add a rule that accepts replies on established connections" : ""}'
+        run: "{back.tool} -t {back.table} -I {back.chain} -m conntrack --ctstate ESTABLISHED,RELATED -j ACCEPT"
+      - say: '{back != null && stateless && back.tool == "nft" ? "Accept the replies, which conntrack does not see here" : ""}'
+        run: >-
+          nft insert rule {back.table} {back.chain} {family} saddr {back.source} {family} daddr {back.destination}
+          {flow_route.protocol} sport {string(back.port)} accept
+      - say: '{back != null && stateless && back.tool != "nft" ? "Accept the replies, which conntrack does not see here" : ""}'
+        run: >-
+          {back.tool} -t {back.table} -I {back.chain} -s {back.source} -d {back.destination} -p {flow_route.protocol}
+          --sport {string(back.port)} -j ACCEPT
       - say: '{d.tool == "nft" ? "List the chain that contains the rule" : ""}'
         run: nft list chain {d.table} {d.chain}
       - say: '{d.tool == "nft" ? "" : "List the chain that contains the rule"}'
@@ -1095,7 +1198,7 @@ findings:
       c: flow_attempts.compared
       sender: flow_attempts.attempts[0].sender
     when: >-
-      c.next_listens && size(flow_attempts.attempts) > 0
+      c.next_listens && c.refused_by_others && size(flow_attempts.attempts) > 0
       && flow_attempts.attempts.all(a, a.outcome == "refused" || a.outcome == "unreachable" && a.sender != "")
     severity: warning
     scope: {to: flow_route.to, port: flow_route.port}
@@ -1104,8 +1207,8 @@ findings:
       is refused by {sender == "" ? "a device on the path" : sender} before reaching {c.next_host}, which listens on port
       {flow_route.port} and whose firewall accepts the connection
     because: >-
-      The server would accept the connection, so the refusal comes from something in between: a firewall, a router without
-      a route, or another machine with the same address.
+      The server would accept the connection, and neither it nor a host before it sent the refusal. That leaves a firewall,
+      a router without a route, or another machine with the same address.
     harm: "connections to {flow_route.to} are being refused"
     relief: "connections to {flow_route.to} are accepted again"
     short: "The connection is being refused before it reaches {c.next_host}."
@@ -1150,7 +1253,7 @@ findings:
       - say: '{mixed && family == "IPv6" ? "Until IPv6 works, prefer IPv4: add `precedence ::ffff:0:0/96 100` to /etc/gai.conf" : ""}'
 
   - id: path-lost-in-transit
-    title: Packets are being lost between two hosts
+    title: The next host has no trace of the connection
     traits: {layer: connection, rank: fallback}
     let:
       c: flow_attempts.compared
@@ -1168,11 +1271,12 @@ findings:
     say: >-
       {tunnel ? "sends the connection into the tunnel " + out.interface + (outer == "the tunnel's packets" ? "" : " (" +
       out.kind + ", " + outer + ")") : "sends the connection out on " + out.interface}, but it never arrives at
-      {c.next_host}: it is being dropped in transit
+      {c.next_host}
     because: >-
-      The routes and firewalls on both hosts allow the connection, but {c.next_host} has no trace of it.{tunnel ? " A
-      firewall or security group between the hosts is probably blocking " + outer + "." : " That leaves the network between
-      them: a firewall, a security group, or an anti-spoofing filter."}
+      The firewalls on both hosts allow the connection, but {c.next_host} has no trace of it. The cause is unknown. {tunnel
+      ? "The tunnel may have the wrong endpoint, or a firewall or security group between the hosts may be blocking " +
+      outer : "The route may lead to the wrong next hop, or a firewall, security group or anti-spoofing filter between
+      the hosts may be dropping the packets"}.
     harm: "connections to {flow_route.to} are hanging"
     relief: "packets arrive at {c.next_host} again"
     short: "{tunnel ? \"Tunnel packets\" : \"Packets\"} are leaving this host but not reaching {c.next_host}."
@@ -1185,8 +1289,12 @@ findings:
     sources: [ip-link(8), conntrack(8)]
     by_hand:
       - say: >-
-          Allow {tunnel ? outer : flow_route.protocol + " port " + string(flow_route.port)} in the firewall or security
-          group between the hosts. Use this capture to check whether any packets arrive
+          Check that {out.tunnel_remote != "" ? "the tunnel endpoint " + out.tunnel_remote : "the next hop " + out.next_hop
+          + " on " + out.interface} leads to {c.next_host}
+        run: "ip route get {flow_route.to}"
+      - say: >-
+          If it does, check whether a firewall or security group between the hosts allows {tunnel ? outer :
+          flow_route.protocol + " port " + string(flow_route.port)}. This capture shows whether any packets arrive
         on: "{c.next_host}"
         run: "tcpdump -ni any -c 20 port {out.tunnel_port > 0 ? out.tunnel_port : flow_route.port}"
 
@@ -1229,6 +1337,8 @@ findings:
       # a UDP server may stay silent on purpose, so this counts only if the others reply
       heard: flow_attempts.attempts.exists(a, a.outcome == "answered")
       fresh: flow_attempts.attempts.exists(a, a.source_port == t.source_port)
+      # the entry of a backend that is listening is not stale, so it must not be removed
+      gone: '!flow_attempts.compared.next_listens'
     when: >-
       t.server != flow_route.to && !t.answered && t.state != "CLOSE" && (flow_route.protocol == "tcp" || (heard && fresh))
     severity: critical
@@ -1250,13 +1360,15 @@ findings:
     looks_like: ["If connections to all backends hang, check whether their replies are being lost."]
     sources: [https://conntrack-tools.netfilter.org/manual.html]
     by_hand:
-      - say: '{size(flow_route.servers) > 0 ? "Remove the real server, or start it again" : ""}'
+      - say: '{gone && size(flow_route.servers) > 0 ? "Remove the real server, or start it again" : ""}'
         run: ipvsadm -Ln
-      - say: '{size(flow_route.servers) > 0 ? "" : "Find the DNAT rule, and delete it if its backend is gone"}'
+      - say: '{gone && size(flow_route.servers) == 0 ? "Find the DNAT rule, and delete it if its backend is gone" : ""}'
         run: '({t.server.contains(":") ? "ip6tables-save" : "iptables-save"} -t nat; nft list ruleset) | grep -F {t.server}'
+      - say: '{gone ? "" : "See whether the packets leave and what comes back"}'
+        run: "tcpdump -ni any -c 20 host {t.server}"
     offer:
       - action: ipvs.prune
-        when: flow_route.servers.exists(s, s.address == t.server && s.port == t.server_port && s.weight > 0)
+        when: gone && flow_route.servers.exists(s, s.address == t.server && s.port == t.server_port && s.weight > 0)
         with:
           netns: host
           service: >-

@@ -64,6 +64,8 @@ class RouteAnswer(Facts):
     """Address of the tunnel's other end; empty when unknown."""
     port: Annotated[LinkPort | None, NONE] = None
     """The port behind the interface; null when there is none."""
+    no_carrier: bool = False
+    """Whether the interface is up but has no carrier."""
 
 
 class FlowServer(Facts):
@@ -214,6 +216,7 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
     attributes = dict(reversed(list(pairwise(link.split()))))
     mtu, kind = after.get("mtu") or attributes.get("mtu", ""), _KIND.search(link)
     remote, tunnel_port = lines.get("remote") or attributes.get("remote", ""), attributes.get("dstport", "")
+    header = _LINK.match(link)
     return RouteAnswer(
         outcome="local" if local else "sent",
         next_hop="" if local else require_address(next_hop),
@@ -228,6 +231,7 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
         tunnel_port=parse_number(tunnel_port) if tunnel_port.isdecimal() else 0,
         tunnel_remote=remote if is_address(remote) else "",
         port=_parse_port(lines.get("port", ""), lines.get("routed", "")),
+        no_carrier=header is not None and "NO-CARRIER" in header[2].split(","),
     )
 
 

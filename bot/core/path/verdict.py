@@ -18,7 +18,7 @@ from bot.core.path.ranking import (
     list_findings,
 )
 from bot.core.report.report import Finding, Severity
-from bot.core.report.traits import Outcome, Premise
+from bot.core.report.traits import Outcome, Premise, Rank
 
 SLOW_MS = 900.0
 """A lost SYN costs a second, which is far longer than a healthy handshake."""
@@ -32,7 +32,7 @@ OUTCOME_TEXTS = {
     "mute": "connected, but the server sent no data",
     "no port": "no free local port",
     "sent": "some datagrams got no reply",
-    "forbidden": "rejected by the host's own firewall",
+    "forbidden": "not permitted on the client (EPERM), for example by a firewall rule or an eBPF program",
 }
 
 
@@ -105,7 +105,9 @@ def _judge_success(question: PathQuestion, tried: Sequence[AttemptResult], hops:
 
     median = median_high(attempt.milliseconds for attempt in tried)
     if median >= SLOW_MS:
-        explanation = _explain(*find_cause(hops)) or _Explanation(sentence="the first SYN is being lost")
+        explanation = _explain(*find_cause(hops)) or _Explanation(
+            sentence="the first SYN is being lost or delayed; the cause is unknown"
+        )
         reaches = f"{question.begin} reaches {question.end}"
         delay = f"but only after about {_format_seconds(median)}"
         parts = SummaryParts(
@@ -160,6 +162,8 @@ def _explain(hop: PathHop | None, finding: Finding | None, *, only_certain: bool
     if hop is None or finding is None or (only_certain and not is_certain(finding)):
         return None
     cause = PathCause(id=finding.id, summary=finding.short or finding.summary)
+    if get_traits(finding).rank is Rank.FALLBACK:
+        return _Explanation(hop.host, cause, f"the cause is unknown. {name_hop(hop)} {finding.summary}")
     if finding.playbook == PLAYBOOK:  # its summaries continue a sentence whose subject is the hop
         return _Explanation(hop.host, cause, f"{name_hop(hop)} {finding.summary}")
     return _Explanation(hop.host, cause, f"{hop.host}: {cause.summary}")

@@ -16,6 +16,7 @@ from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.inspector import NOT_REQUESTED, HopInspector, InspectedHop, list_results
 from bot.engine.path.network_path import RouteStep
 from bot.engine.path.owners import NamespaceRef
+from bot.engine.path.premises import describe_stray
 from bot.probes.flow_attempts import FlowAttemptsFacts
 from bot.probes.flow_filter import FlowFilterFacts
 from bot.probes.flow_route import FlowRouteFacts
@@ -65,11 +66,14 @@ async def compare_hops(
     hops = [
         add_comparison(inspector, one, not_allowed=end) if (end := _check_peers(one, keys)) else one for one in hops
     ]
+    hops = [await _check_tunnel(inspector, hop) for hop in hops]
     compared = list(hops)
     for index, (hop, following) in enumerate(pairwise(hops)):
         if hop.step.role is Role.SERVER and not _translates(hop):
             continue  # the next one is another backend
         fields: dict[str, object] = {"closed": closed if len(closed) < len(servers) else []}
+        if await _has_lost_address(search, hop, following):
+            compared[index + 1] = add_comparison(inspector, following, address_missing=True)
         if len(servers) <= 1 or hop.step.role in (Role.CLIENT, Role.ROUTER):  # else it may have chosen another
             fields |= {
                 "next_host": name_hop(following.result),
@@ -78,8 +82,67 @@ async def compare_hops(
                 "foreign_mac": await _has_foreign_mac(search, hop, following),
                 "other_port": _find_other_port(hop, following),
             }
-        compared[index] = add_comparison(inspector, hop, **fields)
+        compared[index] = add_comparison(inspector, compared[index], **fields)
     return compared
+
+
+async def _check_tunnel(inspector: HopInspector, hop: InspectedHop) -> InspectedHop:
+    """Tell a host if the remote endpoint of its tunnel is its own address."""
+    route = hop.facts("flow_route", FlowRouteFacts)
+    if route is None or not route.forth.tunnel_remote:
+        return hop
+    outer = await inspector.look_up_route(hop.namespace, Flow(route.forth.tunnel_remote, pid=hop.namespace.pid))
+    if isinstance(outer, FlowRouteFacts) and outer.forth.outcome == "local":
+        return add_comparison(inspector, hop, tunnel_to_self=True)
+    return hop
+
+
+async def _has_lost_address(search: OwnerSearch, sender: InspectedHop, server: InspectedHop) -> bool:
+    """Whether the sender expects the destination on its own link, at this server, and no host has the address."""
+    route = sender.facts("flow_route", FlowRouteFacts)
+    address = server.step.flow.to
+    if route is None or not server.step.stray or _translates(server):
+        return False
+    if route.forth.next_hop != address or route.forth.neighbour in ("", "NOARP"):
+        return False  # behind a gateway or a tunnel, the address may be translated
+    await search.ask([search.hosts[server.namespace.host]])
+    await search.find(address, "", sender.namespace)
+    return address not in search.owners.spots
+
+
+async def find_refusing_device(
+    inspector: HopInspector, hops: Sequence[InspectedHop], *, may_connect: bool
+) -> list[InspectedHop]:
+    """Tell the hop before a listening server if the refusals provably come from none of the hosts on the path."""
+    for index, (hop, server) in enumerate(pairwise(hops)):
+        if _accepts(server) and await _is_refused_by_others(inspector, hops[: index + 2], may_connect=may_connect):
+            return [*hops[:index], add_comparison(inspector, hop, refused_by_others=True), *hops[index + 1 :]]
+    return list(hops)
+
+
+async def _is_refused_by_others(inspector: HopInspector, hops: Sequence[InspectedHop], *, may_connect: bool) -> bool:
+    client, server = hops[0], hops[-1]
+    results = list_results(client.facts("flow_attempts", FlowAttemptsFacts) or NOT_REQUESTED)
+    firewalls = [hop.facts("flow_filter", FlowFilterFacts) for hop in hops]
+    if not results or not all(rules and rules.verdict == "accept" for rules in firewalls):
+        return False
+    if all(result.sender for result in results):
+        own_addresses = {address for hop in hops for address in _list_own_addresses(hop)}
+        return not any(result.sender in own_addresses for result in results)
+    if not may_connect or client.step.flow.protocol != "tcp" or any(result.outcome != "refused" for result in results):
+        return False
+    # A reset has the server's address whoever sends it, so only the server's own counter can rule the server out.
+    before = await inspector.count_sent_resets(server)
+    retry = list_results(await inspector.try_connections(client.step, 1, large=False))
+    after = await inspector.count_sent_resets(server)
+    return before is not None and before == after and [result.outcome for result in retry] == ["refused"]
+
+
+def _list_own_addresses(hop: InspectedHop) -> Iterator[str]:
+    """The addresses from which a hop would send ICMP errors about the connection."""
+    yield hop.step.flow.via
+    if route := hop.facts("flow_route", FlowRouteFacts):
+        yield from (side.source for side in (route.forth, route.back) if side)
 
 
 def _translates(hop: InspectedHop) -> bool:
@@ -126,7 +189,7 @@ def _has_arrived(hop: InspectedHop) -> bool | None:
     """Whether a host has a trace of unanswered connections. None if it would have none in any case."""
     state = hop.facts("flow_seen", FlowSeenFacts)
     rules = hop.facts("flow_filter", FlowFilterFacts)
-    if state is None:
+    if state is None or hop.step.stray:
         return None
     if state.half_open or any(not one.answered or one.state == "SYN_RECV" for one in state.tracked):
         return True
@@ -207,6 +270,9 @@ def list_observations(hops: Sequence[InspectedHop]) -> Iterator[str]:
         rules = hop.facts("flow_filter", FlowFilterFacts)
         attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
         found = []
+        if hop.step.stray and not _translates(hop):
+            yield f"{name}: {describe_stray(hop.step)}."
+            continue
         if route and route.forth.outcome == "sent":
             resolves = ", which resolves" if route.forth.mac else ""
             found.append(f"routes it to {route.forth.next_hop} on {route.forth.interface}{resolves}")

@@ -9,7 +9,14 @@ from bot.core.path.verdict import REACHED, SLOW_MS, AttemptResult
 from bot.core.report.report import Role
 from bot.core.report.traits import Rank
 from bot.engine.path.addresses import OwnerSearch
-from bot.engine.path.compare import MAX_ORIGINS, compare_addresses, compare_hops, compare_origins, name_services
+from bot.engine.path.compare import (
+    MAX_ORIGINS,
+    compare_addresses,
+    compare_hops,
+    compare_origins,
+    find_refusing_device,
+    name_services,
+)
 from bot.engine.path.inspector import (
     FULL_WINDOW,
     NOT_REQUESTED,
@@ -81,6 +88,7 @@ async def investigate(
     ):
         hops = await compare_addresses(inspector, hops)
     if find_certain_cause(hops) is None:
+        hops = await find_refusing_device(inspector, hops, may_connect=may_send_burst)
         hops = await inspector.run_other_playbooks(hops, FULL_WINDOW)
     return path, hops
 

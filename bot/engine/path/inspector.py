@@ -9,22 +9,23 @@ from bot.core.hosts.host import Host, HostFailure
 from bot.core.path.answer import HopState, PathHop
 from bot.core.path.flow import Flow, ask_about
 from bot.core.path.observed import FAILING
-from bot.core.path.ranking import PLAYBOOK, assumes, find_cause, get_traits, is_certain
-from bot.core.path.verdict import AttemptResult, can_cause
+from bot.core.path.ranking import PLAYBOOK, find_cause, get_traits, is_certain
+from bot.core.path.verdict import REACHED, AttemptResult
 from bot.core.playbook.playbook import Playbook, required_by_playbooks
 from bot.core.report.report import Finding, HostReport, Role, Severity, Status
-from bot.core.report.traits import Premise
 from bot.core.text import format_first_names
 from bot.core.visit.probe import F, Facts, Unknown
 from bot.core.visit.snapshot import ProbeOutcome, Snapshot, VisitResult
 from bot.engine.diagnosis.observe import Observer, diagnose_host
 from bot.engine.path.network_path import RouteStep
 from bot.engine.path.owners import NamespaceRef
+from bot.engine.path.premises import describe_stray, premises_hold, withhold_unproven_offers
 from bot.engine.ports.clock import Clock
 from bot.probes.flow_attempts import KNOCKS, FlowAttemptsFacts
 from bot.probes.flow_filter import FlowFilterFacts, compare_looks
 from bot.probes.flow_route import FlowRouteFacts
 from bot.probes.netns import NetnsFacts
+from bot.probes.tcp_ext import TcpExtFacts
 
 Attempts = FlowAttemptsFacts | Unknown
 FLOW_PROBES = ("flow_route", "flow_seen", "flow_filter")
@@ -189,6 +190,15 @@ class HopInspector:
         servers = sum(hop.step.role is Role.SERVER for hop in hops)
         return len(burst.attempts) // max(1, servers) if isinstance(burst, FlowAttemptsFacts) else 0
 
+    async def count_sent_resets(self, hop: InspectedHop) -> int | None:
+        """How many TCP resets a hop has sent in total. None if that cannot be read."""
+        visit = await self._visit(hop.namespace, hop.step.flow, ["netns", "tcp_ext"])
+        counters = _read_facts(visit, "tcp_ext")
+        netns = _find_netns(hop.namespace, visit)
+        if not isinstance(counters, TcpExtFacts) or netns not in counters.namespaces:
+            return None
+        return counters.namespaces[netns].value.get("OutRsts")
+
     async def run_other_playbooks(self, hops: Sequence[InspectedHop], window: float) -> list[InspectedHop]:
         """Run the other playbooks that apply to each host's role on the path."""
 
@@ -254,23 +264,27 @@ def _as_outcome(facts: Facts | Unknown) -> ProbeOutcome:
     return facts if isinstance(facts, Unknown) else (facts,)
 
 
+def _find_netns(namespace: NamespaceRef, visit: VisitResult) -> str:
+    """The id of a hop's network namespace. That of the host itself is only known from the `netns` probe."""
+    facts = _read_facts(visit, "netns")
+    if namespace.netns or not isinstance(facts, NetnsFacts):
+        return namespace.netns
+    return next((netns for netns, space in facts.namespaces.items() if space.host), "")
+
+
 def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> PathHop:
     namespace = step.namespace
     route = step.route
-    netns_facts = visit.facts("netns") if isinstance(visit, Snapshot) else None
-    if not namespace.netns and isinstance(netns_facts, NetnsFacts):  # that of the host itself
-        netns = next((one for one, space in netns_facts.namespaces.items() if space.host), "")
-        step = replace(step, spot=replace(namespace, netns=netns))
+    step = replace(step, spot=replace(namespace, netns=_find_netns(namespace, visit)))
     attempts = _read_facts(visit, "flow_attempts")
     results = list_results(attempts if isinstance(attempts, FlowAttemptsFacts) else NOT_REQUESTED)
     backends = attempts.compared.backends if isinstance(attempts, FlowAttemptsFacts) else []
     found = tuple(
-        _run_inside(finding, namespace)
+        _run_inside(withhold_unproven_offers(finding), namespace)
         for finding in report.findings
-        if affects_flow(finding, step)
-        and can_cause(finding, results)
-        and not (backends and assumes(finding, Premise.NO_DNAT))
+        if affects_flow(finding, step) and premises_hold(finding, step, results, translates=bool(backends))
     )
+    reached = any(result.outcome in REACHED for result in results)
     problems = [finding for finding in found if finding.severity is not Severity.INFO]
     if isinstance(visit, HostFailure):
         state, summary = HopState.UNKNOWN, f"not checked: {visit.reason}"
@@ -278,6 +292,8 @@ def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> Pa
         state, summary = HopState.UNKNOWN, f"not checked: {route.reason}"
     elif problems:
         state, summary = HopState.BAD, problems[0].summary
+    elif step.stray and not backends and not reached:
+        state, summary = HopState.UNKNOWN, describe_stray(step)
     elif undecided := [one.reason for one in report.undecided if one.playbook == PLAYBOOK]:
         state, summary = HopState.UNKNOWN, f"only partly checked: {undecided[0]}"
     else:

@@ -26,6 +26,8 @@ class RouteStep:
     flow: Flow
     role: Role
     route: FlowRouteFacts | Unknown
+    stray: bool = False
+    """Whether the host neither has the destination address nor is a router for it. It may still translate it."""
 
     @property
     def namespace(self) -> NamespaceRef:
@@ -153,8 +155,28 @@ async def _follow(ask: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep
         flow = replace(flow, card=interface, via=next_hop, pid=namespace.pid)
         found = await ask(namespace, flow)
         is_server = (isinstance(found, FlowRouteFacts) and found.forth.outcome == "local") or flow.to == next_hop
-        steps.append(RouteStep(namespace, flow, Role.SERVER if is_server else Role.ROUTER, found))
+        stray = await _is_stray(ask, namespace, flow, found)
+        steps.append(RouteStep(namespace, flow, Role.SERVER if is_server else Role.ROUTER, found, stray))
     return NetworkPath(steps, gaps)
+
+
+async def _is_stray(ask: LookUpRoute, namespace: NamespaceRef, flow: Flow, route: FlowRouteFacts | Unknown) -> bool:
+    """Whether the packets are not meant for this host, so that nothing about its forwarding can be the cause."""
+    if isinstance(route, Unknown) or route.forth.outcome == "local" or route.virtual:
+        return False
+    addressed_as_server = flow.via == flow.to
+    if route.forth.outcome == "sent":  # a router with proxy ARP passes them on through another interface
+        return addressed_as_server and route.forth.interface == route.card
+    if route.forwards and not addressed_as_server:
+        return False
+    # The kernel's refusal hides where the packets would go, so look up the route of the host's own packets.
+    own = await ask(namespace, Flow(flow.to, pid=flow.pid))
+    if isinstance(own, Unknown):
+        return addressed_as_server
+    if own.forth.outcome == "local":
+        return False
+    returns_to_a_gateway = own.forth.interface == route.card and own.forth.next_hop not in ("", flow.to)
+    return addressed_as_server or returns_to_a_gateway
 
 
 async def _follow_real_servers(

@@ -11,11 +11,13 @@ from bot.core.live_mapping import pin
 from bot.core.path.answer import HopState, PathReport, PathStatus
 from bot.core.path.flow import Flow
 from bot.core.path.question import MAX_ATTEMPTS, ObservedFlow, PathQuestion, is_address, locate_host
+from bot.core.path.ranking import find_cause, get_traits
 from bot.core.path.verdict import judge_path
 from bot.core.people import Actor
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.report import ManualStep
 from bot.core.report.request import RunProgress
+from bot.core.report.traits import Rank
 from bot.core.text import sanitize_text
 from bot.core.timestamps import format_timestamp
 from bot.core.visit.probe import Unknown
@@ -117,6 +119,8 @@ class PathService:
             report(3, f"capturing headers for up to {SECONDS} seconds")
             capture = await capture_path(inspector, path, question)
         unexplained = verdict.status is PathStatus.BROKEN and verdict.broken_at is None
+        _, cause = find_cause(verdict.hops)
+        only_observed = verdict.cause is not None and cause is not None and get_traits(cause).rank is Rank.FALLBACK
         return PathReport(
             run=run,
             started=format_timestamp(started),
@@ -134,7 +138,7 @@ class PathService:
             cause=verdict.cause,
             unknown=tuple(unknown),
             capture=capture,
-            observations=tuple(list_observations(hops)) if unexplained else (),
+            observations=tuple(list_observations(hops)) if unexplained or only_observed else (),
             next_step=_suggest_capture(hops) if unexplained else None,
             failures={**search.failures, **inspector.failures},
         )

@@ -6,7 +6,8 @@ facts:
   flow_attempts: {unknown: needs root}
 expect:
   status: unknown
-  undecided: [path-ra-ignored, path-flow-bypasses-nat, path-wireguard-no-peer, path-duplicate-mac, path-rule-missing,
+  undecided: [path-address-missing, path-no-carrier, path-tunnel-to-self,
+    path-ra-ignored, path-flow-bypasses-nat, path-wireguard-no-peer, path-duplicate-mac, path-rule-missing,
     path-address-stale, path-other-address-works, path-address-conflict, path-address-gone, path-bound-elsewhere, path-bridge-bypasses-nat, path-hairpin-off,
     path-lost-in-transit, path-not-masqueraded, path-old-connections-hang, path-real-server-closed,
     path-refused-in-transit, path-replies-leave-elsewhere, path-route-shadowed, path-veth-detached,

@@ -28,8 +28,8 @@ def lab() -> Iterator[Lab]:
         yield built
 
 
-def follow_advice(lab: Lab, to: str, verdict: str) -> Finding:
-    """Check the verdict for port 80, run the first suggested command, and check that the client gets in."""
+def diagnose(lab: Lab, to: str, verdict: str) -> Finding:
+    """Check the verdict for port 80, and return the finding about it."""
     flow = Flow(to, 80, source=ADDRESSES[6 if ":" in to else 4]["client"])
     rules = lab.predict("client", to, 80)
     assert (rules.verdict, lab.connect("client", to, 80, patience=0.1 if verdict == "drop" else 3)) == (verdict,) * 2
@@ -43,6 +43,12 @@ def follow_advice(lab: Lab, to: str, verdict: str) -> Finding:
     seen = Snapshot("firewall", datetime.now(UTC), 0.0, "", outcomes)
     (finding,) = diagnose_host(Host(name="firewall", address=to), seen, [playbooks()["path"]], {}).findings
     assert (finding.id, finding.severity) == ("path-filtered", "critical")
+    return finding
+
+
+def follow_advice(lab: Lab, to: str, verdict: str) -> Finding:
+    """Run the first suggested command, and check that the client gets in."""
+    finding = diagnose(lab, to, verdict)
     lab.run("firewall", finding.by_hand[0].run)
     assert (lab.predict("client", to, 80).verdict, lab.connect("client", to, 80, patience=3)) == ("accept",) * 2
     return finding
@@ -63,6 +69,32 @@ def follow_advice(lab: Lab, to: str, verdict: str) -> Finding:
 def test_the_command_for_plain_rules_works(lab: Lab, rules: str) -> None:
     lab.run("firewall", rules)
     follow_advice(lab, "10.7.2.2", "reject")
+
+
+@pytest.mark.parametrize(
+    "rules",
+    [
+        "iptables-nft -P FORWARD DROP",
+        "iptables-nft -P FORWARD DROP; iptables-nft -t raw -A PREROUTING -j NOTRACK",
+        (
+            "iptables-nft -A FORWARD -p tcp --dport 80 -j DROP;"
+            " iptables-nft -t raw -A PREROUTING -p tcp --sport 80 -j DROP"
+        ),
+        (
+            "iptables-nft -A FORWARD -p tcp --dport 80 -j DROP;"
+            " iptables-nft -t mangle -A FORWARD -p tcp --dport 80 -j DROP"
+        ),
+        "nft 'add table inet t; add chain inet t c { type filter hook forward priority 0; policy drop; }'",
+    ],
+    ids=["replies", "untracked replies", "replies before conntrack", "a second table", "nft replies"],
+)
+def test_the_advice_covers_what_would_block_the_connection_next(lab: Lab, rules: str) -> None:
+    lab.run("firewall", rules)
+    first, second, _list_chain = diagnose(lab, "10.7.2.2", "drop").by_hand
+    lab.run("firewall", first.run)
+    assert lab.connect("client", "10.7.2.2", 80, patience=0.1) == "drop"
+    lab.run("firewall", second.run)
+    assert lab.connect("client", "10.7.2.2", 80, patience=3) == "accept"
 
 
 @pytest.mark.skipif(not shutil.which("ufw"), reason="needs ufw")
