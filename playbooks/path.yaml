@@ -9,7 +9,7 @@ probes: [flow_route, flow_seen, flow_filter, flow_attempts]
 findings:
   - id: path-forwarding-off
     title: IP forwarding is disabled
-    traits: {layer: route}
+    traits: {layer: route, assumes: [routed-through]}
     let:
       ipv6: 'flow_route.to.contains(":")'
       setting: 'ipv6 ? "net.ipv6.conf.all.forwarding" : "net.ipv4.ip_forward"'
@@ -100,7 +100,7 @@ findings:
 
   - id: path-no-route
     title: No route to the destination
-    traits: {layer: route}
+    traits: {layer: route, assumes: [routed-through]}
     when: >-
       size(flow_route.addresses) > 0 && flow_route.forth.outcome == "refused" && (flow_route.source == ""
       || flow_route.forwards && !(flow_route.strict && flow_route.forth.reason.startsWith("Invalid")))

@@ -50,6 +50,8 @@ class Premise(StrEnum):
     """No earlier hop has translated the source address."""
     NO_DNAT = "no-dnat"
     """This host does not translate the destination address."""
+    ROUTED_THROUGH = "routed-through"
+    """This host has to pass the packets on: it is not their destination, or it translates that."""
 
 
 class Intent(StrEnum):

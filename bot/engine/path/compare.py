@@ -16,7 +16,7 @@ from bot.engine.path.addresses import OwnerSearch
 from bot.engine.path.inspector import NOT_REQUESTED, HopInspector, InspectedHop, list_results
 from bot.engine.path.network_path import RouteStep
 from bot.engine.path.owners import NamespaceRef
-from bot.engine.path.premises import describe_stray
+from bot.engine.path.premises import describe_dead_end
 from bot.probes.flow_attempts import FlowAttemptsFacts
 from bot.probes.flow_filter import FlowFilterFacts
 from bot.probes.flow_route import FlowRouteFacts
@@ -189,7 +189,7 @@ def _has_arrived(hop: InspectedHop) -> bool | None:
     """Whether a host has a trace of unanswered connections. None if it would have none in any case."""
     state = hop.facts("flow_seen", FlowSeenFacts)
     rules = hop.facts("flow_filter", FlowFilterFacts)
-    if state is None or hop.step.stray:
+    if state is None or (describe_dead_end(hop.step) and not _translates(hop)):
         return None
     if state.half_open or any(not one.answered or one.state == "SYN_RECV" for one in state.tracked):
         return True
@@ -270,8 +270,8 @@ def list_observations(hops: Sequence[InspectedHop]) -> Iterator[str]:
         rules = hop.facts("flow_filter", FlowFilterFacts)
         attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
         found = []
-        if hop.step.stray and not _translates(hop):
-            yield f"{name}: {describe_stray(hop.step)}."
+        if (dead_end := describe_dead_end(hop.step)) and not _translates(hop):
+            yield f"{name}: {dead_end}."
             continue
         if route and route.forth.outcome == "sent":
             resolves = ", which resolves" if route.forth.mac else ""

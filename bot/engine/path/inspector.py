@@ -19,7 +19,7 @@ from bot.core.visit.snapshot import ProbeOutcome, Snapshot, VisitResult
 from bot.engine.diagnosis.observe import Observer, diagnose_host
 from bot.engine.path.network_path import RouteStep
 from bot.engine.path.owners import NamespaceRef
-from bot.engine.path.premises import describe_stray, premises_hold, withhold_unproven_offers
+from bot.engine.path.premises import describe_dead_end, premises_hold, withhold_unproven_offers
 from bot.engine.ports.clock import Clock
 from bot.probes.flow_attempts import KNOCKS, FlowAttemptsFacts
 from bot.probes.flow_filter import FlowFilterFacts, compare_looks
@@ -292,8 +292,8 @@ def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> Pa
         state, summary = HopState.UNKNOWN, f"not checked: {route.reason}"
     elif problems:
         state, summary = HopState.BAD, problems[0].summary
-    elif step.stray and not backends and not reached:
-        state, summary = HopState.UNKNOWN, describe_stray(step)
+    elif not backends and not reached and (dead_end := describe_dead_end(step)):
+        state, summary = HopState.UNKNOWN, dead_end
     elif undecided := [one.reason for one in report.undecided if one.playbook == PLAYBOOK]:
         state, summary = HopState.UNKNOWN, f"only partly checked: {undecided[0]}"
     else:

@@ -35,6 +35,11 @@ class RouteStep:
         return self.spot
 
     @property
+    def is_destination(self) -> bool:
+        """Whether the previous hop sent the packets to this host as their destination, rather than as a gateway."""
+        return self.flow.via == self.flow.to
+
+    @property
     def source(self) -> str:
         """The connection's source address here."""
         chosen = self.route.forth.source if isinstance(self.route, FlowRouteFacts) else ""

@@ -7,6 +7,7 @@ from bot.core.path.verdict import AttemptResult, can_cause
 from bot.core.report.report import Finding, Role, Severity
 from bot.core.report.traits import Layer, Premise
 from bot.engine.path.network_path import RouteStep
+from bot.probes.flow_route import FlowRouteFacts
 
 
 def premises_hold(finding: Finding, step: RouteStep, results: Sequence[AttemptResult], *, translates: bool) -> bool:
@@ -14,6 +15,8 @@ def premises_hold(finding: Finding, step: RouteStep, results: Sequence[AttemptRe
     if step.role is not Role.CLIENT and {result.outcome for result in results} == {"forbidden"}:
         return False  # no packet left the client
     if translates and assumes(finding, Premise.NO_DNAT):
+        return False
+    if step.is_destination and not translates and assumes(finding, Premise.ROUTED_THROUGH):
         return False
     if step.stray and not translates and get_traits(finding).layer is not Layer.ADDRESS:
         return False
@@ -27,7 +30,13 @@ def withhold_unproven_offers(finding: Finding) -> Finding:
     return finding.model_copy(update={"offers": ()})
 
 
-def describe_stray(step: RouteStep) -> str:
-    if step.flow.via == step.flow.to:
-        return f"does not have the address {step.flow.to}"
-    return f"is used as the gateway to {step.flow.to}, but does not forward, and uses another gateway on the same link"
+def describe_dead_end(step: RouteStep) -> str:
+    """Why a host that translates nothing does not take the packets, where no finding may say so. "" if it does."""
+    address = step.flow.to
+    if step.stray and step.is_destination:
+        return f"does not have the address {address}"
+    if step.stray:
+        return f"is used as the gateway to {address}, but does not forward, and uses another gateway on the same link"
+    if step.is_destination and isinstance(step.route, FlowRouteFacts) and step.route.forth.outcome == "refused":
+        return f"has the address {address}, but its kernel would not accept these packets: {step.route.forth.reason}"
+    return ""

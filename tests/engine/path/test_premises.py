@@ -35,6 +35,14 @@ async def test_a_server_that_lost_its_address_is_not_blamed_as_a_router(forwardi
     assert list_offers(tested) == list_offers(routes_only) == []
 
 
+async def test_forwarding_is_not_blamed_on_a_server_that_rejects_packets_for_its_own_address() -> None:
+    async with network() as net:
+        net.run("server", f"{NO_FORWARDING}; echo 2 >/proc/sys/net/ipv4/conf/all/rp_filter; ip route del default")
+        report = await net.ask(SERVER)
+    assert (report.status, report.broken_at, list_offers(report)) == ("broken", None, []), report.hops
+    assert "its kernel would not accept these packets" in report.observations[-1]
+
+
 async def test_forwarding_is_not_blamed_on_a_host_that_is_used_as_a_gateway_by_mistake() -> None:
     async with network() as net:
         net.run("client", NO_FORWARDING)
