@@ -67,6 +67,7 @@ async def compare_hops(
         add_comparison(inspector, one, not_allowed=end) if (end := _check_peers(one, keys)) else one for one in hops
     ]
     hops = [await _check_tunnel(inspector, hop) for hop in hops]
+    hops = [await _check_return_route(inspector, hop) for hop in hops]
     compared = list(hops)
     for index, (hop, following) in enumerate(pairwise(hops)):
         if hop.step.role is Role.SERVER and not _translates(hop):
@@ -94,6 +95,17 @@ async def _check_tunnel(inspector: HopInspector, hop: InspectedHop) -> Inspected
     outer = await inspector.look_up_route(hop.namespace, Flow(route.forth.tunnel_remote, pid=hop.namespace.pid))
     if isinstance(outer, FlowRouteFacts) and outer.forth.outcome == "local":
         return add_comparison(inspector, hop, tunnel_to_self=True)
+    return hop
+
+
+async def _check_return_route(inspector: HopInspector, hop: InspectedHop) -> InspectedHop:
+    """Add the missing return route of a server whose kernel refuses the packets, as rp_filter does without one."""
+    route = hop.facts("flow_route", FlowRouteFacts)
+    if route is None or route.forth.outcome != "refused" or not hop.step.is_destination or hop.step.stray:
+        return hop
+    back = await inspector.look_up_route(hop.namespace, Flow(hop.step.source, pid=hop.namespace.pid))
+    if isinstance(back, FlowRouteFacts) and back.forth.outcome == "refused":
+        return inspector.replace_facts(hop, "flow_route", route.model_copy(update={"back": back.forth}))
     return hop
 
 

@@ -5,7 +5,7 @@ import os
 import pytest
 
 from bot.core.path.answer import PathReport, split_summary
-from tests.engine.path.network import network
+from tests.engine.path.network import Network, network
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
 
@@ -21,12 +21,17 @@ def list_offers(report: PathReport) -> list[str]:
     return [offer.action for hop in report.hops for finding in hop.details for offer in finding.offers]
 
 
+async def pin_server(net: Network) -> None:
+    """Let netdiag find the server by its MAC address, whatever happens to its IP address."""
+    net.run("server", "mount -t sysfs sysfs /sys")
+    assert (await net.ask(SERVER)).status == "ok"
+    net.run("node", "ip neigh change 10.66.3.2 dev pod0 nud permanent")
+
+
 @pytest.mark.parametrize("forwarding", [0, 1])
 async def test_a_server_that_lost_its_address_is_not_blamed_as_a_router(forwarding: int) -> None:
     async with network() as net:
-        net.run("server", "mount -t sysfs sysfs /sys")  # netdiag reads its MAC addresses there
-        assert (await net.ask(SERVER)).status == "ok"
-        net.run("node", "ip neigh change 10.66.3.2 dev pod0 nud permanent")  # however long the test takes
+        await pin_server(net)
         net.run("server", f"echo {forwarding} >/proc/sys/net/ipv4/ip_forward; ip addr del 10.66.3.2/24 dev eth0")
         tested = await net.ask(SERVER)
         routes_only = await net.ask("10.66.3.2")
@@ -39,8 +44,8 @@ async def test_forwarding_is_not_blamed_on_a_server_that_rejects_packets_for_its
     async with network() as net:
         net.run("server", f"{NO_FORWARDING}; echo 2 >/proc/sys/net/ipv4/conf/all/rp_filter; ip route del default")
         report = await net.ask(SERVER)
-    assert (report.status, report.broken_at, list_offers(report)) == ("broken", None, []), report.hops
-    assert "its kernel would not accept these packets" in report.observations[-1]
+    assert name_cause(report) == ("server", "path-answers-refused"), report.hops
+    assert list_offers(report) == []
 
 
 async def test_forwarding_is_not_blamed_on_a_host_that_is_used_as_a_gateway_by_mistake() -> None:
