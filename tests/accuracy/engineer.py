@@ -17,7 +17,7 @@ from netdiag_demo.fleet.disk import write_file
 from netdiag_demo.fleet.inventory_files import write_yaml
 from netdiag_demo.fleet.machine import PATH, find_tool
 from tests import quick_start
-from tests.accuracy.site import Place, Site, create_keys
+from tests.accuracy.site import Place, Site
 
 COMMAND_SECONDS = 600
 POLICY = {
@@ -37,7 +37,7 @@ class Engineer:
 
     @classmethod
     def install(cls, site: Site, name: str) -> "Engineer":
-        home, keys, hosts = site.directory / f"engineer-{name}", create_keys(), site.description.inventory
+        home, keys, hosts = site.directory / f"engineer-{name}", site.keys, site.description.inventory
         inventory = home / "inventory"
         write_file(inventory / "key", keys["client"], 0o600)
         write_file(inventory / "known_hosts", f"* {keys['host.pub']}")

@@ -107,9 +107,11 @@ def _matches(fault: Fault, pattern: str, text: str) -> bool:
 
     def spell(placeholder: re.Match[str]) -> str:
         term = fault.terms[placeholder[1]]
-        return rf"(?<![\w-]){re.escape(term)}(?![\w-]|\.\w)" if term else "(?!)"
+        if not term:
+            return "" if placeholder[2] else "(?!)"
+        return rf"(?<![\w-]){re.escape(term)}(?![\w-]|\.\w)"
 
-    return re.search(re.sub(r"<(\w+)>", spell, pattern), text, re.IGNORECASE) is not None
+    return re.search(re.sub(r"<(\w+)(\?)?>", spell, pattern), text, re.IGNORECASE) is not None
 
 
 def _mentions_network(network: str, text: str) -> bool:

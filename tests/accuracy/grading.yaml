@@ -20,7 +20,8 @@ observations:
 
 # A claim about the right host names the item if its text matches every pattern of one of these lists. The key is a
 # fault's `kind:change`, or else its kind. Patterns are regular expressions, and ignore case. <term> is one of the
-# fault's terms as a whole word. <network> is that network or an address in it.
+# fault's terms as a whole word, and <term?> is required only if the fault has it.
+# <network> is that network or an address in it.
 names:
   link:down: [[<interface>, '\bis (administratively )?(down|disabled)\b']]
   link:unplug: [[<interface>, 'no carrier|lost (its )?carrier|no link\b']]
@@ -42,7 +43,7 @@ names:
   firewall: [['firewall', <chain>, 'policy']]
   snat: [['masquerad|SNAT']]
   dnat: [['DNAT|port forward']]
-  sysctl: [[<setting>]]
+  sysctl: [[<setting>, '<interface?>'], [<key>]]
   resolver:delete: [['resolv\.conf', <keyword>, 'missing|removed|deleted|\bno\b']]
   resolver:alter: [[<wrong>, 'resolv\.conf|nameserver|DNS server', 'wrong|instead of|changed|→|differs|other hosts']]
   hosts: [['/etc/hosts']]

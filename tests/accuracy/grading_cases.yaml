@@ -22,7 +22,7 @@
     - {why: all hosts are called healthy, grade: called healthy, run: ok}
     - {why: a host is unreadable, grade: unknown, run: unknown}
 
-- fault: {place: gw-2, kind: sysctl, change: "0", terms: {setting: ip_forward, interface: ""}}
+- fault: {place: gw-2, kind: sysctl, change: "0", terms: {setting: ip_forward, interface: "", key: net.ipv4.ip_forward}}
   answers:
     - why: named among observations
       grade: named
@@ -100,3 +100,9 @@
 - fault: {place: dns-1, kind: config, change: delete, terms: {daemon: dnsmasq, name: ""}}
   answers:
     - {why: an empty term matches nothing, grade: "false", path: [[dns-1, new-finding, "answers: NXDOMAIN"]]}
+
+- fault: {place: gw-1, kind: sysctl, change: "0", terms: {setting: forwarding, interface: eth0, key: net.ipv4.conf.eth0.forwarding}}
+  answers:
+    - {why: the key, grade: named, path: [[gw-1, new-finding, net.ipv4.conf.eth0.forwarding is 0]]}
+    - {why: the interface, grade: named, run: [[gw-1, new-finding, is not forwarding packets that arrive on eth0]]}
+    - {why: without the interface, grade: "false", run: [[gw-1, new-finding, forwarding is off]]}

@@ -87,6 +87,8 @@ class Site:
     description: Description
     directory: Path
     group: Path
+    keys: dict[str, str]
+    """The key pairs `client` (netdiag's) and `host`, which all hosts share."""
     running: dict[str, RunningHost] = field(default_factory=dict)
 
     @property
@@ -159,8 +161,7 @@ def name_port(description: Description, host: str, nic: str) -> str:
 
 
 @cache
-def create_keys() -> dict[str, str]:
-    """The key pairs `client` (netdiag's) and `host`, which all hosts share."""
+def _create_keys() -> dict[str, str]:
     with tempfile.TemporaryDirectory() as directory:
         return create_key_pair(Path(directory), "client") | create_key_pair(Path(directory), "host")
 
@@ -178,10 +179,10 @@ def build_site(description: Description) -> Iterator[Site]:
     with ExitStack() as stack:
         # The upper layer of an overlay on / must be on another file system.
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="netdiag-site-", dir="/dev/shm")))
-        site = Site(description, directory, stack.enter_context(_create_group()))
+        site = Site(description, directory, stack.enter_context(_create_group()), _create_keys())
         scripts = {SWITCH.host: [str(HERE / "host/switch.sh")]}
         for name, host in description.hosts.items():
-            _write_disk(directory / name, name, host, description)
+            _write_disk(site, name, host)
             boot = [str(HERE / "host/boot.sh"), name, str(directory / name)]
             scripts[name] = [*boot, find_python(), sys.base_prefix, "yes", "overlay"]
         for name, script in scripts.items():
@@ -218,7 +219,7 @@ def _create_group() -> Iterator[Path]:
         cgroups.remove_group(group)
 
 
-def _write_disk(disk: Path, name: str, host: Host, description: Description) -> None:
+def _write_disk(site: Site, name: str, host: Host) -> None:
     services = [HostService(daemon, (given.command,)) for daemon, given in host.daemons.items()]
     for container, given in host.containers.items():
         settings = {
@@ -230,7 +231,7 @@ def _write_disk(disk: Path, name: str, host: Host, description: Description) -> 
             "SYSCTLS": "net.ipv4.ip_forward=0 net.ipv4.conf.all.rp_filter=2",
         }
         services.append(HostService(container, (given.command,), settings))
-    keys = create_keys()
+    disk, keys = site.directory / name, site.keys
     create_disk(disk, FleetHost(name, HostRole({}, tuple(services)), ()), FleetLayout(0, ()), keys)
     add_gate(disk / "upper", _list_gate_files(), keys["client.pub"], admin_key="")
     files = {
@@ -240,7 +241,7 @@ def _write_disk(disk: Path, name: str, host: Host, description: Description) -> 
         "/etc/hosts": f"127.0.0.1 localhost\n::1 localhost\n127.0.1.1 {name}\n",
         "/etc/netdiag-demo/nic.sh": Path(__file__).with_name("nic.sh").read_text(),
         "/srv/www/page": PAGE,
-        **description.files,
+        **site.description.files,
         **host.files,
         **{daemon.config_file: daemon.config for daemon in host.daemons.values() if daemon.config_file},
     }

@@ -84,6 +84,8 @@ def run_trial(plan: Plan, fault: Fault) -> Trial:
                 document = engineer.ask(*_spell(command, client))
                 text = engineer.run(*_spell(command, client)) if plan.with_text else ""
                 trial.answers.append(Answer(mode, command, document, text))
+        if any(host["failure"] for answer in trial.answers for host in answer.document.get("hosts", ())):
+            return Trial(fault, skipped="a host was unreadable")
         site.expire_caches()
         if not site.find_failing([client]):
             return Trial(fault, skipped="transient")
