@@ -7,9 +7,9 @@ say() { printf '%s\n' "$*"; } # the echo of dash would turn a backslash in an in
 [ "$flow_pid" = 0 ] || at true 2>/dev/null || {
   echo "the network namespace cannot be entered: permission denied" >&2; exit 1
 }
-# shellcheck disable=SC2154,SC2016 # set by other parts of the program: flow_via, ADDRESS_ROWS
+# shellcheck disable=SC2154 # set by other parts of the program: flow_via
 find_ingress() { # sets $flow_card to the interface that has the contacted address; no packet arrives on a dummy one
   [ -n "$flow_card" ] || [ -z "$flow_via" ] ||
-    flow_card=$(at ip -o addr show to "$flow_via" | grep -E '$ADDRESS_ROWS' |
+    flow_card=$(at ip -o addr show to "$flow_via" | grep -E "$ADDRESS_ROWS" |
       awk '$2 !~ /^(lo|dummy.*|kube-.*|tunl0)$/ { print $2; exit }')
 }
