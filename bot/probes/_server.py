@@ -133,7 +133,7 @@ def describe_server(
 ) -> dict[str, Any]:
     """Add `server` to a listener's owner. If only systemd holds the socket, the activated service is the owner."""
     units, pid = get_known_facts(seen, "units"), owner.get("pid", 0)
-    on_host = space is None or space.host
+    on_host = space is not None and space.host
     socket = find_socket_unit(units, local) if on_host and isinstance(units, UnitsFacts) else None
     found = dict(owner)
     if socket is not None and pid <= 1:
