@@ -1,5 +1,5 @@
 # Functions that run a script without privileges. docs/contributing/privileges.md describes how to use them.
-# shellcheck disable=SC2154 # set by read_process_ids
+# shellcheck disable=SC2154,SC2030,SC2031 # set by read_process_ids; each subshell has its own variables
 
 choose_drop_command() { # uid, gid; sets $drop_command to the words that make $drop_tool run a command as that user
   case $drop_tool in
@@ -94,6 +94,17 @@ print_owner() ( # absolute path; prints the uid that owns the directory entry
   enter_parent "$1" && echo "${of_entry%%:*}"
 )
 
+# For a directory that a group can write to, such as Ubuntu's /var/log.
+pin_entry() { # makes $script open $entry once, and continue only if that is still the file that $user owns
+  pinned=$(stat -c %u:%d:%i "$entry") || return
+  [ "$user" = "${pinned%%:*}" ] || return
+  # shellcheck disable=SC2016 # this is code for another shell
+  script='[ -r "$1" ] || exit '$DENIED'
+    exec 9<"$1"; shift; set -- /proc/self/fd/9 "$@"
+    [ "$(stat -L -c %u:%d:%i "$1")" = '$pinned' ] || exit 125
+    '$script
+}
+
 run_as_owner() ( # absolute path, script, its further arguments
   enter_parent "$1" || exit 125
   script=$2
@@ -103,10 +114,16 @@ run_as_owner() ( # absolute path, script, its further arguments
   [ "$user" != 0 ] || user=${of_entry%%:*}
   # Root reads only a regular file that nobody else can replace.
   case "$user $of_directory $of_entry" in '0 0:d'????-??-?' 0:-'*) ;; '0 '*) user=$NOBODY ;; esac
-  # Without the sticky bit, anybody could replace the entry after its owner was read.
-  case $of_directory in *w[x-]) user=$NOBODY ;; esac
-  # A symlink in the path would let its author choose the user.
-  [ "$(readlink -n /proc/self/cwd; echo .)" = "$directory." ] || user=$NOBODY
+  # Without the sticky bit, other users could replace the entry after its owner was read.
+  case $of_directory in
+    *w[x-]) user=$NOBODY ;;
+    0:d????w???[x-]) [ "$user" = "$NOBODY" ] || pin_entry || exit 125 ;;
+  esac
+  # A symlink in the path would let its author choose the user, or lead through a closed directory.
+  if [ "$(readlink -n /proc/self/cwd; echo .)" != "$directory." ]; then
+    user=$NOBODY entry=$directory/${entry#./}
+    cd / || exit 125
+  fi
   # The file's group would be a privilege that its owner may not have.
   run_as "$user" "$UNUSED_GROUP" host "$script" "$entry" "$@" 6>&- </dev/null
 ) 2>/dev/null

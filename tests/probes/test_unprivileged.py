@@ -146,6 +146,7 @@ def test_only_regular_files_that_the_user_may_read_are_opened(run: Run, start, p
         ((USER, 0o755), 0, USER),
         ((USER, 0o755), OTHER, USER),
         ((0, 0o775), 0, NOBODY),
+        ((0, 0o775), USER, USER),
         ((0, 0o1777), 0, NOBODY),
         ((0, 0o1775), USER, USER),
         ((0, 0o777), USER, NOBODY),
@@ -155,6 +156,21 @@ def test_a_listed_file_is_read_as_whoever_controls_it(run: Run, public_path: Pat
     file = create(create(public_path / "-a b\n", *directory) / "-c\n*", file_owner, 0o644, "text")
     done = run(f'run_as_owner "$1" {IDS}; run_as_owner "$1" \'with_file "$1" cat\'', file)
     assert done.stdout == f"{reader} {UNUSED_GROUP}\ntext"
+
+
+def test_a_group_member_cannot_swap_an_entry_for_another_file_of_its_owner(run: Run, public_path: Path) -> None:
+    log = create(create(public_path / "logs", 0, 0o775) / "app.log", USER, 0o600, "log")
+    secret = create(public_path / "secret", USER, 0o600, "secret")
+    swap_and_run = f'run_as() {{ ln -sf {secret} {log}; {UNPRIVILEGED}\nrun_as "$@"; }}'
+    assert run(f"""run_as_owner {log} 'with_file "$1" cat'""").stdout == "log"
+    assert run(f"""{swap_and_run}; run_as_owner {log} 'with_file "$1" cat'""").stdout == ""
+
+
+def test_a_symlink_does_not_lead_through_a_closed_directory(run: Run, public_path: Path) -> None:
+    inner = create(create(public_path / "closed", 0, 0o700) / "inner", 0, 0o755)
+    create(inner / "file", 0, 0o644, "secret")
+    (public_path / "link").symlink_to(inner)
+    assert run(f"""run_as_owner {public_path}/link/file 'with_file "$1" cat'""").stdout == ""
 
 
 @pytest.mark.parametrize("path", ["link", "linked-directory/private", "linked-directory/other", "real"])
