@@ -24,11 +24,11 @@ findings:
       percent: 100.0 * double(again) / double(max(1, sent))
       here: tcp_retransmits.connections.filter(c, c.netns == id && c.state == "ESTAB")
       # A lossy path causes many recoveries, and also drops retransmissions. A transfer that overshoots a queue loses
-      # hundreds of segments at once.
+      # more at once than the 45 segments of one GSO packet.
       failed_retries: delta(id, "TCPLostRetransmit") + delta(id, "TCPTimeouts")
       in_bursts: >-
-        again >= 200 && 50 * failed_retries < again
-        && "TCPSackRecovery" in counters.value && 100 * delta(id, "TCPSackRecovery") < again
+        "TCPSackRecovery" in counters.value && again > 50 * max(1, delta(id, "TCPSackRecovery"))
+        && again > 50 * failed_retries
     # On a quiet host, one retransmission exceeds 1%. A single dead peer causes fewer than 20.
     when: (sent >= 1000 && percent > params.percent) || (again >= 20 && percent > 5.0 * params.percent)
     severity:
@@ -84,7 +84,7 @@ findings:
         run: ip -s -s link
     looks_like:
       - "Retransmitted SYNs are excluded from this rate and reported as `syn-retransmits`."
-      - "A bulk transfer loses a burst of segments when it overshoots a queue. If it loses over 100 at a time, with almost no timeouts or lost retransmissions, the severity is info."
+      - "A bulk transfer loses a burst of segments when it overshoots a queue. If it loses over 50 at a time, with almost no timeouts or lost retransmissions, the severity is info."
       - "An occasional retransmission on a quiet host is ignored. netdiag needs to see at least 1,000 segments or 20 retransmissions."
     sources:
       - "https://docs.kernel.org/networking/snmp_counter.html"

@@ -455,8 +455,8 @@ time-wait-heavy:
 retransmission-spike:
   given: {delta(TCPLostRetransmit): 1000, delta(TCPTimeouts): 0, delta(TCPSackRecovery): 0, counters.value: {TCPSackRecovery: 0}}
   pairs:
-    - {delta(TCPLostRetransmit): 0, sent: 900, again: X, 199: warning, 200: info}
-    - {delta(TCPLostRetransmit): 0, delta(TCPSackRecovery): 10, sent: 10000, again: X, 1000: critical, 1001: info}
+    - {delta(TCPLostRetransmit): 0, sent: 900, again: X, 50: warning, 51: info}
+    - {delta(TCPLostRetransmit): 0, delta(TCPSackRecovery): 20, sent: 10000, again: X, 1000: critical, 1001: info}
     - {delta(TCPLostRetransmit): 100, sent: 10000, again: X, 5000: critical, 5001: info}
     - {sent: X, again: 19, 999: healthy, 1000: warning}
     - {sent: 100000, again: X, 1000: healthy, 1001: warning}
