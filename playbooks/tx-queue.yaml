@@ -188,7 +188,7 @@ findings:
       shaper: ([q.kind] + q.ancestors).exists(kind, kind in ["tbf", "htb", "hfsc", "cbq", "cake", "fq_codel"])
       # A shaper drops packets on purpose, to slow senders down. That is harmless while they are TCP and do not stall.
       harmless: >-
-        shaper && q.packets > q.drops && 2.0 * rate(q.netns, "OutSegs") * qdisc.seconds >= double(q.packets)
+        shaper && q.packets > 0 && 2.0 * rate(q.netns, "OutSegs") * qdisc.seconds >= double(q.packets)
         && 100 * delta(q.netns, "TCPTimeouts") <= q.drops
     # A queue that holds packets and sends none is reported as `tx-queue-stuck`.
     where: q.packets > 0 || q.qlen == 0

@@ -679,7 +679,7 @@ qdisc-drops:
   pairs:
     - {q.kind: tbf, qdisc.seconds: 1.0, q.drops: 20, rate(OutSegs): X, delta(TCPTimeouts): 0, 49.99: warning, 50.0: info}
     - {q.kind: tbf, qdisc.seconds: 1.0, q.packets: 900, q.drops: X, rate(OutSegs): 900.0, delta(TCPTimeouts): 1, 99: warning, 100: info}
-    - {q.kind: tbf, qdisc.seconds: 1.0, q.drops: X, rate(OutSegs): 100.0, delta(TCPTimeouts): 0, 99: info, 100: warning}
+    - {q.kind: tbf, qdisc.seconds: 1.0, q.drops: 200, q.packets: X, rate(OutSegs): 100.0, delta(TCPTimeouts): 0, 0: warning, 1: info}
     - {q.drops: X, 9: healthy, 10: warning}
     - {q.drops: 10, q.packets: X, 989: warning, 991: healthy}
     - {q.packets: 0, q.drops: X, 2: healthy, 3: warning}
