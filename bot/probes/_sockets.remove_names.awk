@@ -5,9 +5,10 @@
 # A process name has up to 15 characters, which may be quotes and line breaks. Its real end is the last one that fits,
 # because the end of the next name is further away. With -e, the rest of a row always fills the window.
 # ss cuts the field off at 64 KiB, possibly within a name, so a socket with that many holders gets no owner.
+# Its names are still consumed, because their lines could otherwise pass for rows.
 function replace_users(row, start,   rest, more, window, at, end, pid, pids, size) {
   rest = "," substr(row, start + 8); size = length(rest)
-  while (substr(rest, 1, 3) == ",(\"" && size <= 60000) {
+  while (substr(rest, 1, 3) == ",(\"") {
     rest = substr(rest, 4)
     while (length(rest) < 21 && (getline more) > 0) { rest = rest "?" more; size += length(more) + 1 }
     window = substr(rest, 1, 21); end = 0

@@ -29,3 +29,12 @@ def test_a_socket_with_too_many_holders_has_no_owner(name, copies, has_owner):
     )
     rows = subprocess.check_output(["awk", REMOVE_NAMES + "{ print }"], input=listing, text=True)
     assert re.findall(r" owner:(\d+)", rows) == ([pid] if has_owner else [])
+
+
+def test_the_names_in_an_oversized_row_do_not_become_rows():
+    holders = ['("filler",pid=9,fd=3)'] * 2900 + ['("\nLISTEN 1 0 x",pid=9,fd=4)', '(" owner:44 ",pid=9,fd=5)']
+    listing = f"LISTEN 0 1 *:80 *:* users:({','.join(holders)}) uid:7 ino:5 sk:1 <->\n"
+    assert (
+        subprocess.check_output(["awk", REMOVE_NAMES + "{ print }"], input=listing, text=True)
+        == "LISTEN 0 1 *:80 *:*\n"
+    )
