@@ -51,9 +51,8 @@ find_written_file() { # pid, descriptor; sets $written_file to the path as that 
 
 # A server that runs as root often logs into a directory of its workers' user, who can replace the file with a symlink.
 read_process_file() { # pid, path, bytes; prints the end of a file that the process writes
-  read_process_ids "$1" || return
   read_end='with_file "$1" tail -c "$2"'
-  if [ "$process_uid" != 0 ] || [ ! "/proc/$1/root" -ef / ] || is_setuid "$1"; then run_as_process "$1" "$read_end" "$2" "$3"
+  if ! has_own_ids "$1" || [ "$process_uid" != 0 ] || [ ! "/proc/$1/root" -ef / ]; then run_as_process "$1" "$read_end" "$2" "$3"
   elif [ "/proc/$1/root$2" -ef "$2" ]; then run_as_owner "$2" "$read_end" "$3"
   else run_beside_process "$NOBODY" "$UNUSED_GROUP" "$1" "$read_end" "$2" "$3"
   fi

@@ -57,13 +57,20 @@ sees_host_files() { # pid, or 0 for the host
   [ "$1" = 0 ] || { [ "/proc/$1/root" -ef / ] && [ "/proc/$1/ns/mnt" -ef /proc/self/ns/mnt ]; }
 }
 
+# Everything is checked twice, because a process can enter or leave a setuid program between two checks.
+has_own_ids() { # pid; sets what read_process_ids sets, and fails if the ids may be borrowed from a setuid program
+  read_process_ids "$1" && ! is_setuid "$1" || return
+  first_ids=$process_uid:$process_gid
+  [ "$process_uid" != 0 ] || [ -f "/proc/$1/exe" ] || return
+  read_process_ids "$1" && [ "$process_uid:$process_gid" = "$first_ids" ] && ! is_setuid "$1"
+}
+
 run_as_process() ( # pid, script, its arguments
   case $1 in '' | *[!0-9]*) exit 125 ;; esac
-  read_process_ids "$1" || exit 125
-  # The ids are read again, because a setuid program may have dropped them and started the user's program meanwhile.
-  if is_setuid "$1" || { [ "$process_uid" = 0 ] && [ ! -f "/proc/$1/exe" ]; } || ! read_process_ids "$1"
-  then run_beside_process "$NOBODY" "$UNUSED_GROUP" "$@"
-  else run_beside_process "$process_uid" "$process_gid" "$@"
+  [ -d "/proc/$1" ] || exit 125
+  if has_own_ids "$1"
+  then run_beside_process "$process_uid" "$process_gid" "$@"
+  else run_beside_process "$NOBODY" "$UNUSED_GROUP" "$@"
   fi
 )
 

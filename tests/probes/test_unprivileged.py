@@ -115,6 +115,11 @@ def test_a_setuid_program_does_not_count_as_root(run: Run, start, public_path: P
     assert run(f"run_as_process {start(program)} 'id -u'").stdout == f"{NOBODY}\n"
 
 
+def test_a_process_whose_ids_change_meanwhile_is_read_as_nobody(run: Run, start) -> None:
+    becomes_root = "read_process_ids() { process_uid=${next:-" + str(USER) + "} process_gid=0 next=0; }"
+    assert run(f"find_drop_tool; {becomes_root}; run_as_process {start('cat')} 'id -u'").stdout == f"{NOBODY}\n"
+
+
 @pytest.mark.parametrize("mode", [0o4755, 0o2755], ids=["setuid", "setgid"])
 def test_another_users_program_lends_no_rights(run: Run, start, public_path: Path, mode: int) -> None:
     """Such a program can swap its real and effective ids, whoever started it."""
