@@ -13,7 +13,7 @@ read_status() { awk -v field="$2:" '$1 == field { print $2; exit }' "$1/status" 
 
 is_gate() { # also true for the subshells that serve a request
   case $name in gate | *sh | busybox) ;; *) return 1 ;; esac
-  [ "$(read_status "$1" Uid)" = 0 ] || return
+  [ -O "$1" ] && [ "$(read_status "$1" Uid)" = 0 ] || return # the first test starts no process
   command_line=$(tr '\0' ' ' <"$1/cmdline")
   for place in $PLACES; do
     case $command_line in *"sh $place/gate ") return 0 ;; esac
