@@ -131,7 +131,8 @@ findings:
       waiting: qdisc.queues.filter(q, q.netns == id).map(q, q.qlen).sum()
     when: >-
       !s.counted ? not_applicable("kernels before 4.16 do not count sockets per namespace")
-      : min(s.adrift, s.adrift_before) > params.many && held > params.many && double(held) > 0.3 * double(s.used)
+      : s.adrift > params.many && s.adrift_before > params.many && held > params.many
+      && double(held) > 0.3 * double(s.used)
     whole: true
     severity:
       critical: s.used_grown > 0 && int(waiting) > 0
