@@ -3,8 +3,10 @@
 
 choose_drop_command() { # uid, gid; sets $drop_command to the words that make $drop_tool run a command as that user
   case $drop_tool in
+    # With another primary group, the user's processes cannot reach the script's root directory or descriptors in /proc.
     *setpriv)
-      drop_command="$drop_tool --reuid $1 --regid $2 --clear-groups --inh-caps=-all --bounding-set=-all --no-new-privs" ;;
+      drop_command="$drop_tool --reuid $1 --regid $UNUSED_GROUP --groups $2"
+      drop_command="$drop_command --inh-caps=-all --bounding-set=-all --no-new-privs" ;;
     nsenter) drop_command="nsenter -S $1 -G $2" ;;
     *) drop_command= ;;
   esac
@@ -82,6 +84,8 @@ run_beside_process() ( # uid, gid, pid, script, its arguments; the script gets t
   if sees_host_files "$pid"; then run_as "$user" "$group" host "$@" 6>&-
   elif [ -d "$process/root/." ]; then
     [ "$process/root" -ef / ] || user=$NOBODY group=$UNUSED_GROUP
+    # nsenter cannot add a group, and with its own group a sandboxed service could leave its sandbox through the script.
+    find_drop_tool && [ "$drop_tool" != nsenter ] || group=$UNUSED_GROUP
     run_as "$user" "$group" process "$@" 6<"$process/root/."
   # This login may not inspect the process. Its files are the host's, unless it is in a container.
   elif grep -qE '[0-9a-f]{64}' "$process/cgroup"; then exit 125
@@ -102,9 +106,9 @@ print_owner() ( # absolute path; prints the uid that owns the directory entry
 )
 
 # For a directory that a group can write to, such as Ubuntu's /var/log.
-pin_entry() { # makes $script open $entry once, and continue only if that is still the file that $user owns
+pin_entry() { # makes $script open $entry once, and continue only if that is still the file that chose $user
   pinned=$(stat -c %u:%d:%i "$entry") || return
-  [ "$user" = "${pinned%%:*}" ] || return
+  [ "${of_directory%%:*}" != 0 ] || [ "$user" = "${pinned%%:*}" ] || return
   # shellcheck disable=SC2016 # this is code for another shell
   script='[ -r "$1" ] || exit '$DENIED'
     exec 9<"$1"; shift; set -- /proc/self/fd/9 "$@"
@@ -124,7 +128,7 @@ run_as_owner() ( # absolute path, script, its further arguments
   # Without the sticky bit, other users could replace the entry after its owner was read.
   case $of_directory in
     *w[x-]) user=$NOBODY ;;
-    0:d????w???[x-]) [ "$user" = "$NOBODY" ] || pin_entry || exit 125 ;;
+    *:d????w???[x-]) [ "$user" = "$NOBODY" ] || pin_entry || exit 125 ;;
   esac
   # A symlink in the path would let its author choose the user, or lead through a closed directory.
   if [ "$(readlink -n /proc/self/cwd; echo .)" != "$directory." ]; then

@@ -70,7 +70,7 @@ def test_symlinks_work_inside_the_root_and_nothing_but_its_regular_files_is_read
     os.mknod(root / "zero", stat.S_IFCHR | 0o600, os.makedev(1, 5))
     os.truncate(root / "huge", 2**36)
     (root / "proc").mkdir()
-    expected = dict.fromkeys(readable, "inside") | dict.fromkeys(refused) | {"huge": "\0" * 10}
+    expected = dict.fromkeys(readable, "inside") | dict.fromkeys(refused) | {"huge": "?" * 10}
     reads = [read_inside(f"/{name}") for name in expected]
     mounted, *done = run_beside(root, [f"nsenter -t $container -m mount -t proc proc {root}/proc", *reads], **host)
     assert mounted.returncode == 0, mounted.stderr

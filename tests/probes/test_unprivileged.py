@@ -103,8 +103,19 @@ def test_a_process_is_read_as_its_user_with_its_arguments_and_directory(run: Run
     create(directory / "own\nfile", USER, 0o600, "own")
     pid = start(*AS_USER, "cat", "-", "/dev/null", "own\nfile", cwd=directory)
     script = 'read_arguments; restore_line_breaks "$(option_values /dev/null)"; with_file "$restored" cat'
-    assert run(f"run_as_process {pid} {IDS}").stdout == f"{USER} {OTHER}\n"
+    assert run(f"run_as_process {pid} 'id -u'").stdout == f"{USER}\n"
     assert run(f"run_as_process {pid} {shlex.quote(script)}").stdout == "own"
+
+
+def test_the_script_keeps_only_the_primary_group_of_the_process(start) -> None:
+    script = f"{UNPRIVILEGED}run_as_process {start(*AS_USER, 'cat')} {IDS}"
+    assert subprocess.check_output(["sh", "-c", script], text=True) == f"{USER} {UNUSED_GROUP} {OTHER}\n"
+
+
+def test_a_sandboxed_service_cannot_reach_the_hosts_files_through_the_script(run: Run, start) -> None:
+    pid = start("unshare", "--mount", *AS_USER, "cat")
+    # The kernel lets a process into another's /proc/PID/root only if their users and primary groups are equal.
+    assert run(f"run_as_process {pid} 'echo $(id -u) $(id -g)'").stdout == f"{USER} {UNUSED_GROUP}\n"
 
 
 def test_a_setuid_program_does_not_count_as_root(run: Run, start, public_path: Path) -> None:

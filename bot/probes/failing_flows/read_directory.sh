@@ -1,6 +1,9 @@
 # Prints the last lines of the recently written logs in a directory. It runs as the owner, with the directory and the
 # value of -mmin for a log that is being written.
-# shellcheck disable=SC2154 # make_printable sets $printable
+# shellcheck disable=SC2154 # make_printable sets $printable, and with_file $absolute
+
+# Another user may be able to write here, and replace a listed file with a symlink to a private file of the owner.
+read_listed_file() { [ "$(readlink /proc/self/fd/0)" = "$absolute" ] && tail -c "$MAX_LOG_BYTES"; }
 
 cd "$1" || exit
 left=$MAX_LOGS file=
@@ -18,6 +21,6 @@ find . -maxdepth 3 -type d -name audit -prune -o \
     make_printable "${file#./}"
     printf '\nlog %s\n' "$printable"
     [ -r "$file" ] || [ ! -e "$file" ] || echo unreadable
-    with_file "$file" tail -c "$MAX_LOG_BYTES" | tail -n "$MAX_LINES" | sed 's/^/|/'
+    with_file "$file" read_listed_file | tail -n "$MAX_LINES" | sed 's/^/|/'
     left=$(( left - 1 )) file=
   done
