@@ -38,5 +38,5 @@ resolve() { # name, then an optional prefix such as `timeout 3`
   printf '%s\n' "$said" | awk '
     /^Name:/ { on = 1 }
     { address = $2 == "STREAM" ? $1 : on && /^Address/ ? $NF : "" }
-    address != "" && !told[address]++ && ++n < 9 { print "name " address }'
+    address ~ /^[0-9A-Fa-f.:]+$/ && !told[address]++ && ++n < 9 { print "name " address }'
 }

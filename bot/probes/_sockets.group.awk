@@ -17,9 +17,12 @@ function look(   tries, rto, first, k, stalled, n, holders) {
   $0 = row; pid = field("owner")
   if ($1 == "LISTEN") {
     listens[port($4)] = 1; if (listeners++ < 200) print "listener", address($4), port($4)
-    if (name_owners && pid) print "owner", pid
+    # Servers are identified by their port, and any user can listen on the same port of another address.
+    if (port($4) in listener_uid && listener_uid[port($4)] != field("uid")) contested[port($4)] = 1
+    listener_uid[port($4)] = field("uid")
+    if (name_owners && pid) name_server(port($4), "owner " pid)
     if ($2 > 0 && match($0, / holders:[0-9,]+/)) n = split(substr($0, RSTART + 9, RLENGTH - 9), holders, ",")
-    for (k = 1; k <= n; k++) if (acceptors++ < 300) print "acceptor", port($4), holders[k]
+    for (k = 1; k <= n; k++) if (acceptors++ < 300) name_server(port($4), "acceptor " port($4) " " holders[k])
     return
   }
   inbound = port($4) in listens; tries = 0
@@ -66,6 +69,7 @@ function print_queue(   k, others, delayed) { # with the connections to other pe
   }
   printf "transfer queued %s %d %d %d\n", queue_row, others, delayed, queue_owner
 }
+function name_server(own, text) { server_port[++server_rows] = own; server_row[server_rows] = text }
 function hold(own, peer) { # an idle connection that a server keeps open
   held[own]++; if (pid) holder[own] = pid
   if (++from[own, peer] > most[own]) { most[own] = from[own, peer]; top[own] = peer }
@@ -80,12 +84,13 @@ function transfer(limit, bytes, window) {
 { line = $0; if (row != "") look(); row = line }
 END {
   if (row != "") look()
+  for (k = 1; k <= server_rows; k++) if (!(server_port[k] in contested)) print server_row[k]
   if (queue_delay) print_queue()
   # attempts that are too young to be retransmitted belong to a group that is getting no replies
   for (key in young) if (young[key] >= 2 && ("unanswered 0 " key) in count && count["unanswered 0 " key] >= 2)
     count["unanswered 0 " key] += young[key]
   if (count_served) for (key in accepted) print "served", accepted[key]
-  for (key in held) if (accepted[key] >= 10 && servers++ < 20)
+  for (key in held) if (!(key in contested) && accepted[key] >= 10 && servers++ < 20)
     printf "held %d %d %d %s %d %d\n", key, accepted[key], held[key], top[key], most[key], holder[key]
   for (shown = 0; shown < groups && shown < 40; shown++) { # the largest groups, in any order
     key = ""

@@ -14,6 +14,7 @@ from bot.core.visit.probe import Reading
 from bot.engine.diagnosis.check_access import SCRIPTS
 from bot.probes import catalog, unix_queues
 from bot.probes._sockets import GROUP_SOCKETS
+from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.units import SocketUnit, UnitsFacts
 from tests.probes.forger import visit
 from tests.probes.test_live import SHELLS, pytestmark  # noqa: F401 - skips these tests, too
@@ -301,13 +302,16 @@ def test_a_socket_that_init_does_not_hold_is_not_matched_with_a_socket_unit() ->
 
     unit = SocketUnit.model_construct(name="v.socket", listens=["/mnt/v"], service="v.service", backlog=8, active=True)
     units = UnitsFacts.model_construct(units={}, of_pid={}, sockets={"v.socket": unit})
+    netns = NetnsFacts.model_construct(
+        namespaces={"1": Namespace.model_construct(label="host", host=True, pod="", container="")}
+    )
     restarts = [
-        unix_queues.parse([Reading(text=f"queue 1 7 8 3 0 9 /mnt/v\n{line}", uptime=1.0)], {"units": units})
+        unix_queues.parse([Reading(text=f"queue {row}", uptime=1.0)], {"units": units, "netns": netns})
         .listeners[0]
         .server.restart
-        for line in ("", "unmanaged 7")
+        for row in ("1 7 8 3 0 9 /mnt/v\n", "1 7 8 3 0 9 /mnt/v\nunmanaged 7", "2 7 8 3 0 9 /mnt/v\n")
     ]
-    assert restarts == ["v.socket", ""]
+    assert restarts == ["v.socket", "", ""]  # the third is in a namespace that was not listed
 
 
 def test_a_queue_belongs_to_its_own_listener_if_another_has_the_same_path(shell) -> None:

@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from bot.probes._sockets import REMOVE_NAMES
+from bot.probes._sockets import GROUP_SOCKETS, REMOVE_NAMES
 
 HOLDER = """
 import os, pathlib, resource, socket, subprocess, sys
@@ -38,3 +38,14 @@ def test_the_names_in_an_oversized_row_do_not_become_rows():
         subprocess.check_output(["awk", REMOVE_NAMES + "{ print }"], input=listing, text=True)
         == "LISTEN 0 1 *:80 *:*\n"
     )
+
+
+@pytest.mark.parametrize(("uid", "named"), [(5001, ["owner 3", "owner 9"]), (5002, [])])
+def test_a_port_with_listeners_of_two_users_names_no_server(uid, named):
+    listing = (
+        "State Recv-Q Send-Q Local Address:Port Peer Address:Port\n"
+        'LISTEN 0 511 127.0.0.1:6379 0.0.0.0:* users:(("redis-server",pid=3,fd=6)) uid:5001 ino:11 sk:1 <->\n'
+        f'LISTEN 0 511 127.0.0.2:6379 0.0.0.0:* users:(("other",pid=9,fd=3)) uid:{uid} ino:12 sk:2 <->\n'
+    )
+    rows = subprocess.check_output(["awk", "-v", "name_owners=1", GROUP_SOCKETS], input=listing, text=True)
+    assert [row for row in rows.splitlines() if row.startswith("owner")] == named

@@ -33,8 +33,8 @@ read_logs() {
   deadline=$(( centiseconds + 100 * MAX_READING_SECONDS ))
   for owner in $owners; do read_logs_of_owner "$owner" | summarize_logs & done
   if [ -d /run/systemd/system ]; then
-    { echo 'log journal'; timeout 2 journalctl -q -n "$MAX_LINES" --since "-${LOOK_BACK_MINUTES}min" | mark_lines 2000; } |
-      summarize_logs
+    { echo 'log journal'; timeout 2 journalctl -q -n "$MAX_LINES" --since "-${LOOK_BACK_MINUTES}min" |
+      head -c 4194304 | mark_lines 2000; } | summarize_logs
   fi
   wait
 } 2>/dev/null
