@@ -128,7 +128,7 @@ run_as_owner() ( # absolute path, script, its further arguments
   # Without the sticky bit, other users could replace the entry after its owner was read.
   case $of_directory in
     *w[x-]) user=$NOBODY ;;
-    *:d????w???[x-]) [ "$user" = "$NOBODY" ] || pin_entry || exit 125 ;;
+    *:d????w*) [ "$user" = "$NOBODY" ] || pin_entry || exit 125 ;;
   esac
   # A symlink in the path would let its author choose the user, or lead through a closed directory.
   if [ "$(readlink -n /proc/self/cwd; echo .)" != "$directory." ]; then

@@ -13,7 +13,7 @@ print_addresses() { # where the name was found, the name, options for getent
 read_settings() { # pid, program
   case $flow_port in 80) scheme=http ;; 443) scheme=https ;; *) scheme=none ;; esac
   # A process can block these reads by keeping its memory map locked.
-  { timeout 2 cat "/proc/$1/cmdline" "/proc/$1/environ" | tr '\0' '\n'
+  { timeout 2 cat "/proc/$1/cmdline" "/proc/$1/environ" 4>&- | tr '\0' '\n'
     # A process chooses its own name, so only files that every user can read are searched.
     # shellcheck disable=SC2016 # this is code for another program
     printf '%s\n' "$2" |
