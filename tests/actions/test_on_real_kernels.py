@@ -123,7 +123,7 @@ def test_a_process_that_is_gone_leads_into_no_namespace(tmp_path: Path, space: N
     assert {look.about: look.holds for look in stale.looks} == {
         "network namespace of shop": False,
         f"start time of process {os.getpid()}": False,
-        f"{KEY} in shop": True,
+        f"{KEY} in shop": False,  # it is not even read in the wrong namespace
     }
     assert here.read_text() == mine
 

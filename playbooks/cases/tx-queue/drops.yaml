@@ -1,6 +1,6 @@
 about: A shaper drops a tenth of what is sent, which is not TCP, and another queue is full to the brim while it moves.
 facts:
-  tcp_ext: {namespaces: {"1": {value: {OutSegs: 10, TCPTimeouts: 0}, delta: {OutSegs: 10, TCPTimeouts: 0}, rate: {OutSegs: 5.0}}}}
+  tcp_ext: {namespaces: {"1": {value: {OutSegs: 10, TCPTimeouts: 0}, delta: {OutSegs: 0, TCPTimeouts: 0}, rate: {OutSegs: 0.0}}}}
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   identity: {kernel: 4.19.25-coreos}

@@ -3,6 +3,10 @@ text: |+
   in 4026531840
   129 128 *:8080 *:* ino:11 sk:1 <->
 seen:
+  netns:
+    pinned: []
+    namespaces:
+      "4026531840": {id: "4026531840", host: true, pid: 1, start_time: 1, process: systemd, processes: 9, container: "", container_runtime: "", pod: "", unit: "", label: host}
   units:
     manager: systemd
     units: {}
