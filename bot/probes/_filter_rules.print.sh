@@ -20,7 +20,7 @@ dump() {
   esac
   if [ -n "$tables" ]; then
     # nft joins its arguments and runs them as a script, and the kernel accepts any text as the name of a table.
-    plain='^table [a-z0-9]+ [A-Za-z0-9_.][A-Za-z0-9_./-]* [{]$'
+    plain='^table [a-z0-9]+ [A-Za-z0-9_.][A-Za-z0-9_./-]* [{]( #.*)?$'
     ! printf '%s\n' "$tables" | grep '^table ' | grep -qvE "$plain" || echo 'unread a table has an unusual name'
     tables=$(printf '%s\n' "$tables" | grep -E "$plain" | cut -d ' ' -f 1-3)
   fi

@@ -51,7 +51,7 @@
   $1 == "tool" { tool = $2; block = "" }
   /^\*|^table / { table = tool " " $0 }
   /^\t(chain|set|map) / { block = table SUBSEP ($1 == "chain" ? "" : "@") $2; if ($1 == "map") map[block] }
-  /^\t/ { node = block; if ($1 == "type" && $3 == "hook") base[node]; if (/^\t}/) block = "" }
+  /^\t/ { node = block; if (node != "" && /^[^"]*[ \t]hook /) base[node]; if (/^\t}/) block = "" }
   /^:/ { node = table SUBSEP substr($1, 2); if ($2 != "-") base[node] }
   /^\[/ { node = table SUBSEP $3 }
   /^(create|add) / { node = "ipset" SUBSEP $2 }

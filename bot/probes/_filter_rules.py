@@ -9,12 +9,15 @@ PRINT_RULES = FIND_RULE_SAVERS + read_script(__name__, "_filter_rules.print.sh")
 `$within` is a command prefix, for example to enter a network namespace. `$families` can restrict it to ip or ip6.
 """
 
-READ_RULES = read_script(__name__, "_filter_rules.parse.awk")
+STRIP_COMMENTS = read_script(__name__, "_filter_rules.strip_comments.awk")
+"""An awk rule that every program which reads nft's output begins with."""
+
+READ_RULES = STRIP_COMMENTS + read_script(__name__, "_filter_rules.parse.awk")
 """awk rules for the output of `dump`. They call the caller's `deny(count, text)` for each rule or policy that denies.
 
 `tool`, `table` and `chain` locate the rule, and `count` is "-" without a counter. `pass` is 1 in the second sample,
 after which `hooks(tool SUBSEP table SUBSEP chain)` returns the netfilter hooks that lead to a chain.
 """
 
-PRUNE_RULES = read_script(__name__, "_filter_rules.prune.awk", LARGE=1500, MAX_ELEMENTS=2000)
+PRUNE_RULES = STRIP_COMMENTS + read_script(__name__, "_filter_rules.prune.awk", LARGE=1500, MAX_ELEMENTS=2000)
 """An awk program that reduces the output of `dump` to what packets with the `wanted` addresses and ports can reach."""

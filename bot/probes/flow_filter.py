@@ -62,6 +62,8 @@ class FlowDenial(Facts):
     """The server's port as this rule sees it; 0 if unknown."""
     zone: str = ""
     """The firewalld zone that the rule belongs to, if any."""
+    unknown_action: bool = False
+    """Whether netdiag does not know what the rule does, so that even a rising counter proves no denial."""
 
 
 class FlowRateLimit(FlowDenial):
@@ -271,6 +273,7 @@ def _describe(outcome: Outcome, rule: Rule | None = None, counting: Rule | None 
         destination=str(packet.destination or ""),
         port=port if isinstance(port, int) else 0,
         zone=zone[1] if zone else "",
+        unknown_action=outcome.verdict == "unknown",
     )
 
 

@@ -18,11 +18,22 @@ from typing import Self
 from pydantic import Field
 
 from bot.core.firewall.decision import parse_ruleset
-from bot.core.firewall.rules import find_owner, find_service
+from bot.core.firewall.rules import find_owner, find_service, remove_unfamiliar
 from bot.core.path.internal import is_internal
 from bot.core.text import sanitize_text
 from bot.core.visit.counters import MACHINE, CounterFacts, Increase, Totals, name_item
-from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, NoEvidence, ParseError, Probe, Reading, Sampling
+from bot.core.visit.probe import (
+    Cost,
+    Facts,
+    Gather,
+    JoinedFacts,
+    NoEvidence,
+    ParseError,
+    PartialFacts,
+    Probe,
+    Reading,
+    Sampling,
+)
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._blocked import BlockedListener, find_blocked_listeners, list_neighbor_denials, list_reachable_denials
@@ -101,7 +112,7 @@ class RuleTotal(Denial):
         return self.model_copy(update={"packets": packets, "surge": surge})
 
 
-class PacketFilterFacts(CounterFacts):
+class PacketFilterFacts(CounterFacts, PartialFacts):
     """Traffic that the firewall is denying in the host's network namespace."""
 
     looked: bool
@@ -202,6 +213,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
         raise NoEvidence(parsed.unread)
     blocked: list[BlockedListener] = []
     forwards: list[BlockedForward] = []
+    unseen: list[str] = []
     if lines[end:]:
         ruleset = parse_ruleset(lines[end + 1 :])
         growth = {(one.table, one.chain, one.rule): one.packets for one in parsed.denials}
@@ -213,6 +225,14 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
             parsed.denials = [one for one in parsed.denials if one.packets is not None]
             parsed.denials += [uncounted[key] for key in likely if key in uncounted]
         silencing = list_neighbor_denials(ruleset, parsed.interfaces)
+        if familiar := remove_unfamiliar(ruleset):
+            would_block = (
+                len(find_blocked_listeners(familiar, growth, parsed.interfaces, parsed.recent, seen)) > len(blocked)
+                or len(find_blocked_forwards(familiar, growth, parsed.networks, listening)) > len(forwards)
+                or len(list_neighbor_denials(familiar, parsed.interfaces)) > len(silencing)
+            )
+            if would_block:
+                unseen.append("traffic may be blocked, depending on rules that netdiag does not understand")
         parsed.denials = [
             one.model_copy(update={"neighbor_discovery": True})
             if one.family != "ipv4" and (one.table, one.chain, one.rule) in silencing
@@ -244,6 +264,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
         lossy_bridge=sanitize_text(lost[3] or "", 40),
         lost_ever=lost_ever,
         totals=totals,
+        unseen=unseen,
     )
 
 

@@ -9,7 +9,8 @@ from bot.core.firewall.rules import PRIORITIES, UNKNOWN, Action, Chain, Limit, M
 
 _WORD = re.compile(r'"(?:[^"\\]|\\.)*"|\S+')
 _RULE = re.compile(r"(?:\[(\d{1,20}):\d+\] )?(-A (\S+).*)")
-_CHAIN = re.compile(r":(\S+) (ACCEPT|DROP|-)(?: \[(\d{1,20}):\d+\])?")
+_CHAIN = re.compile(r":(\S+) (\S+)(?: \[(\d{1,20}):\d+\])?")
+_PART_OF_CHAIN = re.compile(r"(?:^| )-[Ajg] |\b(?:ACCEPT|DROP|REJECT)\b")
 _KEYS = {
     "-s": "saddr", "-d": "daddr", "--src-range": "saddr", "--dst-range": "daddr", "-p": "l4proto", "-i": "iifname",
     "-o": "oifname", "--sport": "th sport", "--sports": "th sport", "--dport": "th dport", "--dports": "th dport",
@@ -55,13 +56,13 @@ def parse_iptables(tool: str, lines: Sequence[str], sets: Mapping[str, IpSet], i
     table = ""
     for line in lines:
         if line.startswith("*") or line == "COMMIT":
-            table = line.partition("*")[2]
-        elif found := _CHAIN.fullmatch(line):
+            table = line.partition("*")[2].partition(" ")[0]
+        elif found := _CHAIN.match(line):
             name, policy, packets = found.groups()
             chain = into.chains[tool, table, name] = Chain("ip6" if tool.startswith("ip6") else "ip")
             if policy != "-":
                 chain.hook, chain.nat, chain.priority = name.lower(), table == "nat", PRIORITIES.get(table, 0)
-                steps = (Action(policy.lower()),)
+                steps = (Action(policy.lower() if policy in ("ACCEPT", "DROP") else "unknown"),)
                 chain.policy = Rule(tool, table, name, f"policy {policy}", steps, int(packets) if packets else None)
         elif (found := _RULE.fullmatch(line)) and (tool, table, found[3]) in into.chains:
             packets, text, name = found.groups()
@@ -71,9 +72,18 @@ def parse_iptables(tool: str, lines: Sequence[str], sets: Mapping[str, IpSet], i
             rule = Rule(tool, table, name, text, parsed, int(packets) if packets else None, comment)
             into.chains[tool, table, name].rules.append(rule)
         elif line.strip() and not line.startswith("#"):
-            into.unread.append(f"{tool} printed a line that is not a rule: {line[:60]}")
+            _add_unfamiliar_line(into, tool, table, line)
     if table:
         into.unread.append(f"the table {table} of {tool} is incomplete")
+
+
+def _add_unfamiliar_line(into: Ruleset, tool: str, table: str, line: str) -> None:
+    """Add the line as an unknown rule to the first chain that it names. Without one, only a verdict matters."""
+    name = next((word for word in line.split() if (tool, table, word) in into.chains), None)
+    if name is not None:
+        into.chains[tool, table, name].rules.append(Rule(tool, table, name, line, (Action("unknown"),)))
+    elif _PART_OF_CHAIN.search(line):
+        into.unread.append(f"{tool} printed a line that is not a rule: {line[:60]}")
 
 
 def _split_modules(words: Sequence[str]) -> list[tuple[str, dict[str, str]]]:

@@ -1,80 +1,156 @@
-"""Parses the tables, chains and sets that `nft list` prints."""
+"""Parses the tables, chains and sets that `nft list` prints.
+
+Unfamiliar text in a chain makes that rule or chain uncertain. Elsewhere it matters only if it may hide a chain.
+"""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
 
 from bot.core.firewall.nft_rule import Element, parse_elements, parse_steps
-from bot.core.firewall.rules import PRIORITIES, UNKNOWN, Action, Chain, Match, Rule, Ruleset, Step
+from bot.core.firewall.rules import HOOKS, PRIORITIES, UNKNOWN, Action, Chain, Match, Rule, Ruleset, Step
 
+_CODE = re.compile(r'(?:"[^"]*"|[^#])*+')
 _BASE = re.compile(
     r"type (\w+) hook (\w+)(?: devices? (.+?))? "
-    r"priority (-?\d{1,10}|[a-z]+)(?: ([+-]) (\d{1,10}))?; policy (accept|drop);"
+    rf"priority (-?\d{{1,10}}|{'|'.join(PRIORITIES)}|out)(?: ([+-]) (\d{{1,10}}))?; policy (accept|drop);"
 )
+_HOOK = re.compile(r'[^"]*?\bhook (\w+)')
+_PART_OF_CHAIN = re.compile(r"[{}]|\b(?:chain|hook|accept|drop|reject|jump|goto)\b")
 _COUNTER = re.compile(r"counter packets (\d{1,20}) bytes \d+ ?")
 _COMMENT = re.compile(r' ?comment "([^"]*)"$')
+_QUOTED = re.compile(r'"[^"]*"')
 _BRIDGE_HOOKS = {"prerouting": "ingress", "input": "ingress", "output": "egress", "postrouting": "egress"}
 
 
-def parse_nftables(lines: Sequence[str], into: Ruleset) -> None:  # noqa: PLR0912 - one branch per kind of line
-    blocks: list[tuple[str, str]] = []
-    sets: dict[str, list[Element]] = {}
-    elements: list[str] = []
-    for number, line in enumerate(map(str.strip, lines)):
-        kind, name = blocks[-1] if blocks else ("", "")
-        table = blocks[0][1] if blocks else ""
-        if not line or line.startswith("#"):
-            continue
-        if kind in ("set", "map") and (elements or line.startswith("elements = {")):
-            elements.append(line)
-            if line.endswith("}"):
-                sets[name], elements = parse_elements(" ".join(elements).removeprefix("elements = ")), []
-        elif line == "}" and blocks:
+@dataclass(slots=True)
+class _Block:
+    """The lines between a pair of braces. `head` is the text before the opening one."""
+
+    head: str
+    items: list["str | _Block"] = field(default_factory=list)
+
+
+def parse_nftables(lines: Sequence[str], into: Ruleset) -> None:
+    for item in _split_blocks(lines, into):
+        if isinstance(item, _Block) and item.head.startswith("table "):
+            _add_table(into, item)
+        else:
+            _skip(into, item)
+
+
+def _split_blocks(lines: Sequence[str], into: Ruleset) -> list[str | _Block]:
+    """Nest the lines, without their comments. nft appends some of its own, such as `# progname firewalld`."""
+    blocks = [_Block("")]
+    for printed in lines:
+        line = "".join(_CODE.findall(printed)[:1]).strip()
+        if line == "}" and len(blocks) > 1:
             blocks.pop()
-        elif kind == "chain" and line.endswith(("jump {", "goto {")):
-            inner = f"{name} (inline chain {number})"
-            _add_line(into, table, name, f'{line[:-1]}"{inner}"', sets)
-            into.chains["nft", table, inner] = Chain("inet")
-            blocks.append(("chain", inner))
-        elif kind == "chain":
-            _add_line(into, table, name, line, sets)
-        elif line.endswith(" {") and line.startswith("table ") != bool(blocks):
-            kind, _, name = line[:-2].partition(" ")
-            blocks.append((kind, name))
-            if kind == "table":
-                sets = {}
-            elif kind == "chain":
-                family = table.partition(" ")[0]
-                into.chains["nft", table, name] = Chain(family if family in ("ip", "ip6", "arp") else "inet")
+        elif line.endswith(" {"):
+            block = _Block(line[:-2])
+            blocks[-1].items.append(block)
+            blocks.append(block)
+        elif line:
+            blocks[-1].items.append(line)
+    if len(blocks) > 1:
+        into.unread.append(f"the {blocks[1].head[:60]} of nft is incomplete")
+    return blocks[0].items
+
+
+def _skip(into: Ruleset, item: str | _Block) -> None:
+    """Ignore a line or an object outside of any chain, unless it looks like a part of one."""
+    pending = [item]
+    while pending:
+        one = pending.pop()
+        if isinstance(one, _Block):
+            pending += [one.head, *one.items]
+        elif _PART_OF_CHAIN.search(_QUOTED.sub("", one)):
+            into.unread.append(f"nft printed a line that is not a rule: {one[:60]}")
+            return
+
+
+def _add_table(into: Ruleset, block: _Block) -> None:
+    table = " ".join(block.head.split()[1:3])
+    sets: dict[str, list[Element]] = {}
+    for item in block.items:
+        if isinstance(item, str):
+            if item.startswith("flags ") and "dormant" in item:
+                return
+            _skip(into, item)
+            continue
+        match item.head.split():
+            case ["chain", name, *_]:
+                _add_chain(into, table, name, item, sets)
+            case ["set" | "map", name, *_]:
+                sets[name] = list(_read_elements(item))
+            case ["flowtable" | "ct", *_]:
+                pass  # they have hooks and braces, but no rules
+            case _:
+                _skip(into, item)
+
+
+def _read_elements(block: _Block) -> Iterator[Element]:
+    lines: list[str] = []
+    for line in (item for item in block.items if isinstance(item, str)):
+        if lines or line.startswith("elements = {"):
+            lines.append(line)
+            if line.endswith("}"):
+                yield from parse_elements(" ".join(lines).removeprefix("elements = "))
+                return
+    if lines:
+        yield Element(("?",), "", "")  # the list has no end, so it may contain anything
+
+
+def _add_chain(into: Ruleset, table: str, name: str, block: _Block, sets: dict[str, list[Element]]) -> None:
+    family = table.partition(" ")[0]
+    pending = [(name, block)]
+    while pending:
+        name, block = pending.pop()
+        into.chains["nft", table, name] = Chain(family if family in ("ip", "ip6", "arp") else "inet")
+        for item in block.items:
+            if isinstance(item, str) and (item.startswith("type ") or _HOOK.match(item)):
+                _set_hook(into, table, name, item)
+            elif isinstance(item, str):
+                _add_rule(into, table, name, item, sets)
+            elif item.head.endswith(("jump", "goto")):
+                inner = f"{name[:80]} (inline chain {len(into.chains) + len(pending)})"
+                _add_rule(into, table, name, f'{item.head} "{inner}"', sets)
+                pending.append((inner, item))
             else:
-                sets[name] = []
-        elif kind == "table" and line.startswith("flags ") and "dormant" in line:
-            blocks[0] = ("table", f"dormant {table}")
-        elif not blocks or (kind == "table" and not line.startswith(("flags ", "comment "))):
-            into.unread.append(f"nft printed a line that is not a rule: {line[:60]}")
-    if blocks:
-        into.unread.append(f"the table {blocks[0][1]} of nft is incomplete")
+                into.chains["nft", table, name].rules.append(Rule("nft", table, name, item.head, (Action("unknown"),)))
 
 
-def _add_line(into: Ruleset, table: str, name: str, line: str, sets: dict[str, list[Element]]) -> None:
+def _add_rule(into: Ruleset, table: str, name: str, line: str, sets: dict[str, list[Element]]) -> None:
+    counter, comment = _COUNTER.search(line), _COMMENT.search(line)
+    text = _COUNTER.sub("", line).strip()
+    # in a bridge table, these name the bridge's ports, which routes do not show
+    code = re.sub(r"\b[io]if(name)?\b", "meta port", text) if table.startswith("bridge ") else text
+    steps = parse_steps(_COMMENT.sub("", code), sets)
+    packets = int(counter[1]) if counter else None
+    rule = Rule("nft", table, name, text, steps, packets, comment[1] if comment else "")
+    into.chains["nft", table, name].rules.append(rule)
+
+
+def _set_hook(into: Ruleset, table: str, name: str, line: str) -> None:
     chain, bridge = into.chains["nft", table, name], table.startswith("bridge ")
-    if not line.startswith("type "):
-        counter, comment = _COUNTER.search(line), _COMMENT.search(line)
-        text = _COUNTER.sub("", line).strip()
-        # in a bridge table, these name the bridge's ports, which routes do not show
-        code = re.sub(r"\b[io]if(name)?\b", "meta port", text) if bridge else text
-        steps = parse_steps(_COMMENT.sub("", code), sets)
-        packets = int(counter[1]) if counter else None
-        chain.rules.append(Rule("nft", table, name, text, steps, packets, comment[1] if comment else ""))
-    elif (base := _BASE.fullmatch(line)) is None:
+    named = _HOOK.match(line)
+    if named is None or named[1] not in HOOKS:
         into.unread.append(f"the hook of the chain {name} is not understood: {line[:60]}")
-    elif not table.startswith("dormant "):
-        kind, hook, devices, priority, sign, offset, policy = base.groups(default="")
-        chain.hook, chain.nat = _BRIDGE_HOOKS.get(hook, hook) if bridge else hook, kind == "nat"
-        chain.priority = PRIORITIES.get(priority, 0) if priority.isalpha() else int(priority)
-        chain.priority += int(sign + offset or 0)
+        return
+    chain.hook = _BRIDGE_HOOKS.get(named[1], named[1]) if bridge else named[1]
+    chain.nat = line.startswith("type nat ")
+    base = _BASE.fullmatch(line)
+    if base is None:
+        policy = "drop" if "policy drop" in line else "accept"
         chain.policy = Rule("nft", table, name, f"policy {policy}", (Action(policy),))
-        if bridge or devices:
-            names = tuple((device,) for device in re.findall(r'[^\s"{},=]+', devices))
-            elsewhere = Match(("iifname" if hook == "ingress" else "oifname",), names, negated=True)
-            skip: tuple[Step, ...] = (UNKNOWN if bridge else elsewhere, Action("accept"))
-            chain.rules.append(Rule("nft", table, name, line, skip))
+        chain.rules.append(Rule("nft", table, name, line, (Action("unknown"),)))
+        return
+    _, hook, devices, priority, sign, offset, policy = base.groups(default="")
+    chain.priority = PRIORITIES.get(priority, 0) if priority.isalpha() else int(priority)
+    chain.priority += int(sign + offset or 0)
+    chain.policy = Rule("nft", table, name, f"policy {policy}", (Action(policy),))
+    if bridge or devices:
+        names = tuple((device,) for device in re.findall(r'[^\s"{},=]+', devices))
+        elsewhere = Match(("iifname" if hook == "ingress" else "oifname",), names, negated=True)
+        skip: tuple[Step, ...] = (UNKNOWN if bridge else elsewhere, Action("accept"))
+        chain.rules.append(Rule("nft", table, name, line, skip))

@@ -1,10 +1,11 @@
 """Models firewall rules independently of the tool that printed them. Packet fields have their nftables names."""
 
 import re
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Literal
 
 ALL_BITS = 0xFFFFFFFF
+HOOKS = ("ingress", "prerouting", "input", "forward", "output", "postrouting", "egress")
 PRIORITIES = {"raw": -300, "mangle": -150, "dstnat": -100, "filter": 0, "security": 50, "srcnat": 100}
 BITS = {
     "none": 0, "fin": 1, "syn": 2, "rst": 4, "psh": 8, "ack": 16, "urg": 32, "ecn": 64, "cwr": 128,
@@ -117,6 +118,23 @@ class Ruleset:
 
     chains: dict[tuple[str, str, str], Chain] = field(default_factory=dict)
     unread: list[str] = field(default_factory=list)
+
+
+def remove_unfamiliar(ruleset: Ruleset) -> Ruleset | None:
+    """Return the rules as if nothing unfamiliar had been printed, or None if nothing was."""
+
+    def is_familiar(rule: Rule, step: Step) -> bool:
+        if isinstance(step, Action) and step.kind in ("jump", "goto"):
+            return (rule.tool, rule.table, step.target) in ruleset.chains
+        return step not in (UNKNOWN, Action("unknown"))
+
+    def reduce(rule: Rule) -> Rule:
+        return replace(rule, steps=tuple(step for step in rule.steps if is_familiar(rule, step)))
+
+    rules = (rule for chain in ruleset.chains.values() for rule in chain.rules)
+    if not ruleset.unread and all(is_familiar(rule, step) for rule in rules for step in rule.steps):
+        return None
+    return Ruleset({key: replace(one, rules=list(map(reduce, one.rules))) for key, one in ruleset.chains.items()})
 
 
 def parse_bits(text: str) -> int:

@@ -136,8 +136,10 @@ class Walk:
         for found in self._pass_chain(chain, seen, 0):
             outcome = found._replace(packet=replace(found.packet, state=found.packet.state or packet.state))
             if outcome.verdict == "return" and chain.policy:
-                outcome = Outcome(chain.policy.text.split()[-1].lower(), outcome.packet, chain.policy)
-            yield outcome
+                for last in self._apply(chain.policy, chain.policy.steps, outcome.packet, 0):
+                    yield Outcome("accept", last.packet) if last.verdict == "continue" else last
+            else:
+                yield outcome
 
     def _pass_chain(self, chain: Chain, packet: Packet, depth: int) -> list[Outcome]:
         if chain in self.allowed_in and not packet.reply:

@@ -85,7 +85,9 @@ async def inspect_hypervisors(
 
 def _counted_the_burst(hop: InspectedHop) -> bool:
     rules = hop.facts("flow_filter", FlowFilterFacts)
-    return rules is not None and any(rule.counted and rule.packets >= rules.sent > 0 for rule in rules.denials)
+    return rules is not None and any(
+        rule.counted and not rule.unknown_action and rule.packets >= rules.sent > 0 for rule in rules.denials
+    )
 
 
 def _is_symmetric(hops: Sequence[InspectedHop]) -> bool:
