@@ -9,6 +9,7 @@ findings:
     let:
       failing: ipvs.suspects.filter(r, r.accepted == 0 && (r.unanswered > 0 || r.syn_recv >= 5)).map(r, r.address).distinct()
     when: >-
+      kube_proxy.replaced_by != "" ? not_applicable("this node runs " + kube_proxy.replaced_by + " and no kube-proxy") :
       kube_proxy.mode == "" ? not_applicable("this host has no kube-proxy rules") : kube_proxy.stalled == null ?
       unknown("kube-proxy's metrics cannot be read on localhost:10249") : kube_proxy.stalled != ""
     whole: false
@@ -36,9 +37,12 @@ findings:
       mode: {label: Proxy mode}
       silent_endpoints: {label: Endpoints that are not answering}
     by_hand:
-      - say: Find the kube-proxy pod on this node, and read its log
-        run: kubectl -n kube-system get pods -l k8s-app=kube-proxy -o wide
-      - say: Fix what the log reports, such as a blocked route to the API server, then delete that pod to restart it
+      # The pods' labels differ between distributions.
+      - say: Find the kube-proxy pod on this node, and read its log. k3s and MicroK8s have no such pod, and log to the journal
+        run: kubectl get pods -A -o wide | grep kube-proxy
+      - say: >-
+          Fix what the log reports, such as a blocked route to the API server, then delete that pod to restart it, or
+          restart k3s or MicroK8s
     explains: [ipvs-blackhole-real-server, ipvs-differs-from-peers, ipvs-address-not-local, ipvs-no-weight]
     looks_like:
       - A long time since the last sync is normal. Some versions sync only once an hour unless something changes.
@@ -48,7 +52,9 @@ findings:
 
   - id: service-no-endpoints
     title: Service without endpoints
-    each: kube_proxy.empty
+    each: >-
+      kube_proxy.replaced_by == "" ? kube_proxy.empty
+      : not_applicable(kube_proxy.replaced_by + " keeps Services in eBPF maps, which netdiag cannot read")
     as: s
     let:
       name: 's.name != "" ? s.name : s.frontends[0] in endpoints.names ? endpoints.names[s.frontends[0]] : s.frontends[0]'
@@ -82,7 +88,9 @@ findings:
 
   - id: service-wrong-target-port
     title: Service targets a closed port
-    each: kube_proxy.endpoints
+    each: >-
+      kube_proxy.replaced_by == "" ? kube_proxy.endpoints
+      : not_applicable(kube_proxy.replaced_by + " keeps Services in eBPF maps, which netdiag cannot read")
     as: e
     let:
       host_port: e.name == "hostPort"
@@ -138,7 +146,9 @@ findings:
 
   - id: service-pod-on-loopback
     title: Pod is not listening on its pod IP
-    each: kube_proxy.endpoints
+    each: >-
+      kube_proxy.replaced_by == "" ? kube_proxy.endpoints
+      : not_applicable(kube_proxy.replaced_by + " keeps Services in eBPF maps, which netdiag cannot read")
     as: e
     let:
       name: >-

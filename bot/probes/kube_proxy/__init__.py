@@ -8,10 +8,13 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Annotated
 
+from bot.core.text import sanitize_text
 from bot.core.visit.probe import NONE, Cost, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.core.visit.unprivileged import UNPRIVILEGED
+from bot.probes._dataplane import FIND_DATAPLANE
+from bot.probes._filter_rules import STRIP_COMMENTS
 from bot.probes._flow import HEX_ADDRESS
 from bot.probes._sockets import REMOVE_NAMES
 from bot.probes._text import FIND_RULE_SAVERS, LIST_DESCRIPTORS, parse_number
@@ -35,6 +38,8 @@ class KubeProxyFacts(PartialFacts):
     """The TCP endpoints of Services and hostPorts that are pods of this node."""
     empty: list[EmptyService] = []  # noqa: RUF012
     """The Services without endpoints that a pod of this node, or the node itself, is connecting to."""
+    replaced_by: str = ""
+    """The eBPF dataplane, "Cilium" or "Calico", of a node without a running kube-proxy. Old rules are then ignored."""
 
 
 _METRIC = re.compile(r"metric (queued_)?at(\S{0,60}) (\d[\d.]{0,20}(?:e\+\d\d)?)")
@@ -54,6 +59,8 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KubeProxyFacts:
         endpoints, empty = parse_services(lines, seen)
     except ValueError as error:
         raise ParseError(f"expected Services, sockets and metrics: {error}"[:200]) from None
+    if said.get("dataplane") and "process" not in said and not ages:
+        return KubeProxyFacts(replaced_by=sanitize_text(said["dataplane"], 20))
     synced = [age for (queued, _), age in ages.items() if not queued and age < now]
     mode = next((known for known in ("iptables", "nftables", "ipvs") if said.get("mode", "").startswith(known)), "")
     return KubeProxyFacts(
@@ -62,8 +69,17 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KubeProxyFacts:
         synced_ago=max(0, round(min(synced))) if synced else None,
         endpoints=endpoints,
         empty=empty,
-        unseen=[f"only the first {MAX_ROWS} Services were read"] if "cut" in said else [],
+        unseen=_list_gaps(said),
     )
+
+
+def _list_gaps(said: Mapping[str, str]) -> list[str]:
+    gaps = (
+        ("cut" in said, f"only the first {MAX_ROWS} Services were read"),
+        ("unread" in said, "some of kube-proxy's rules have an unfamiliar form, so their Services were not checked"),
+        ("process" in said and "mode" not in said, "kube-proxy is running, but no rules of a familiar form were found"),
+    )
+    return [gap for holds, gap in gaps if holds]
 
 
 def _explain_stall(said: Mapping[str, str], ages: Mapping[tuple[bool, str], float]) -> str | None:
@@ -71,7 +87,7 @@ def _explain_stall(said: Mapping[str, str], ages: Mapping[tuple[bool, str], floa
     waiting = [age for (queued, family), age in ages.items() if queued and age < ages.get((False, family), 0)]
     reasons = (
         (said.get("process") == "T", "its process is stopped"),
-        ("process" not in said and not ages, "it is not running"),
+        (said.get("ports") == "closed" and not ages, "it is not running"),
         (said.get("connections") == "0", "it has no connection to the API server"),
         ("unhealthy" in said or max(waiting, default=0) > MAX_SYNC_DELAY, "it has changes that it cannot apply"),
     )
@@ -80,6 +96,7 @@ def _explain_stall(said: Mapping[str, str], ages: Mapping[tuple[bool, str], floa
 
 SCRIPT = (
     FIND_RULE_SAVERS
+    + FIND_DATAPLANE
     + UNPRIVILEGED
     + LIST_DESCRIPTORS
     + read_script(
@@ -89,6 +106,7 @@ SCRIPT = (
         MAX_RESPONSE_BYTES=4_000_000,
         REMOVE_NAMES=REMOVE_NAMES,
         HEX_ADDRESS=HEX_ADDRESS,
+        STRIP_COMMENTS=STRIP_COMMENTS,
         LIST_SERVICES=read_script(__name__, "list_services.awk"),
     )
 )

@@ -1,9 +1,11 @@
-# Finds the processes that make this host a Kubernetes node. k3s has kube-proxy built in.
+# Finds the processes that make this host a Kubernetes node. k3s and MicroK8s (kubelite) have kube-proxy built in.
 
 function kube_proxy(   k, n, found) {
   n = processes()
   for (k = 1; k <= n; k++) if (NAME[PROC[k]] ~ /^(kube-proxy|kubelet|kubelite|k3s.*)$/) {
-    found = 1; ask(PROC[k] " " (NAME[PROC[k]] == "kube-proxy" ? substr(AFTER[PROC[k]], 1, 1) : "-"))
+    found = 1
+    if (NAME[PROC[k]] == "kube-proxy") ask(PROC[k] " " substr(AFTER[PROC[k]], 1, 1))
+    else ask(PROC[k] (NAME[PROC[k]] == "kubelet" ? " -" : " embedded"))
   }
   if (!found) say("absent")
 }

@@ -1,10 +1,15 @@
 # Reads kube-proxy's rules in any mode, and prints a line for each Service port with a local endpoint or without any.
 #
+# A port is empty only if kube-proxy says so in a rule. `unread COUNT` has those whose rules are unfamiliar.
 # It also prints the addresses and listeners of each network namespace, and its connections to these ports.
 
-function after(word) { return match($0, " " word " [^ ]+") ? substr($0, RSTART + length(word) + 2, RLENGTH - length(word) - 2) : "" }
+function after(word,   found) {
+  if (match($0, " " word " [^ ]+")) { found = substr($0, RSTART, RLENGTH); sub(/.* /, "", found) }
+  return found
+}
 function place(address, port) { return (address ~ /:/ ? "[" address "]" : address) ":" port }
 function add_frontend(key, name, at) {
+  if (at !~ /^[][0-9A-Fa-f.:]*:[0-9A-F]+\/[a-z]+$/) { unread++; return }
   if (!(key in NAMES)) ORDER[++KEYS] = key
   NAMES[key] = name
   if (!((key, at) in SEEN)) { SEEN[key, at]; FRONTENDS[key] = FRONTENDS[key] "," at }
@@ -14,11 +19,31 @@ function find_namespace(endpoint) { # of the pod that has this address; "" if it
   if (!(endpoint in LOCAL)) { gsub(/[][]/, "", endpoint); endpoint = hexadecimal(endpoint) }
   return endpoint in LOCAL ? LOCAL[endpoint] : ""
 }
-# kube-proxy empties a stale chain, and deletes it only at a later sync. nft is as slow for one chain as for all.
-function is_flushed(chain,   family, command, line, word, name) {
-  family = chain; sub(/,.*/, "", family); command = "nft list table " family " kube-proxy"
-  if (!LISTED[family]++) while ((command | getline line) > 0)
-    if (line ~ /^\tchain / && split(line, word)) name = word[2]; else if (line ~ / dnat /) LIVE[family "," name]
+function name_port(chain) { sub(/^[a-z]+-[A-Z0-9]+-/, "", chain); return chain }
+function add_endpoint(key, endpoint) {
+  if ((key, endpoint) in SEEN) return
+  SEEN[key, endpoint]; TARGETS[key] = TARGETS[key] " " endpoint; ENDPOINT[endpoint] = endpoint
+}
+function add_inline_endpoints(key, rule,   word) { # `dnat to ADDRESS:PORT`, or a map of `ADDRESS . PORT`
+  if (match(rule, / to ([0-9.]+|\[[0-9a-f:]+\]):[0-9]+( |$)/) && split(substr(rule, RSTART, RLENGTH), word))
+    add_endpoint(key, word[2])
+  for (; match(rule, / : [0-9a-f]*[.:][0-9a-f.:]+ \. [0-9]+[ ,]/); rule = substr(rule, RSTART + RLENGTH)) {
+    split(substr(rule, RSTART, RLENGTH - 1), word); add_endpoint(key, place(word[2], word[4]))
+  }
+}
+function read_rules(family,   command, line, word, chain) { # nft is as slow for one chain as for all
+  command = "nft list table " family " kube-proxy 2>/dev/null"
+  if (!LISTED[family]++) while ((command | getline line) > 0) {
+    if (line ~ /^\tchain / && split(line, word)) chain = word[2]
+    sub(/( comment "|#).*/, "", line)
+    if (line !~ /[ \t]dnat /) continue
+    LIVE[family "," chain]
+    if (chain ~ /^(service|local)-/) add_inline_endpoints(family "," name_port(chain), line)
+  }
+}
+function is_flushed(chain) { # kube-proxy empties a stale chain, and deletes it only at a later sync
+  if (chain !~ /^ip6?,/) return 0
+  read_rules(substr(chain, 1, index(chain, ",") - 1))
   return !(chain in LIVE)
 }
 function read_sockets(path,   line, word, n) { # listeners come first, so the limit cuts off only connections
@@ -51,17 +76,17 @@ BEGIN {
 }
 
 /^IP Virtual Server/ { mode = "ipvs" }
-/^(TCP|UDP|SCTP) / { key = $1 $2; add_frontend(key, "-", $2 "/" tolower($1)) }
+/^(TCP|UDP|SCTP) / { key = $1 $2; EMPTY[key]; add_frontend(key, "-", $2 "/" tolower($1)) }
 /^  -> [0-9A-F[]/ { TARGETS[key] = TARGETS[key] " " $2; ENDPOINT[$2] = $2 }
 
 # In large clusters only these chains have comments. The other chains of a Service port end in the same hash.
 /^-A KUBE-(SERVICES|NODEPORTS|EXTERNAL-SERVICES) .*--comment "[^ ]*\/.*(-j KUBE-(SVC|SVL|EXT|FW)-| has no endpoints")/ {
   name = substr(after("--comment"), 2); sub(/"$/, "", name); address = after("-d"); sub(/\/.*/, "", address)
-  key = $NF; sub(/.*-/, "", key); if (/has no endpoints/) key = name
+  key = after("-j"); sub(/.*-/, "", key); if (/has no endpoints"/) EMPTY[key = name]
   add_frontend(key, name, place(address ~ /^127\./ ? "" : address, after("--dport")) "/" after("-p"))
   if (mode == "") mode = "iptables-save"
 }
-/^-A KUBE-SV[CL]-.* -j KUBE-SEP-/ { key = substr($2, 10); TARGETS[key] = TARGETS[key] " " $NF }
+/^-A KUBE-SV[CL]-.* -j KUBE-SEP-/ { key = substr($2, 10); TARGETS[key] = TARGETS[key] " " after("-j") }
 /^-A KUBE-SEP-.* -j DNAT / { ENDPOINT[$2] = after("--to-destination") }
 /^-A CNI-DN-.* -j DNAT / {
   key = after("--to-destination"); TARGETS[key] = ENDPOINT[key] = key
@@ -70,14 +95,17 @@ BEGIN {
 
 /^table ip6? kube-proxy/ { mode = "nftables"; family = $2 }
 /^\t(map|chain) / { block = $2 }
-block ~ /^(service|no-endpoint)-(ips|services|nodeports)$/ && / : (goto|drop)/ {
+block ~ /^(service|no-endpoint)-(ips|services|nodeports)$/ && / : / && $1 !~ /^(type|typeof|comment)$/ {
   sub(/^.*\{/, ""); sub(/ *[,}] *$/, ""); n = $4 == "." ? 2 : 0
   at = place(n ? $1 : "", $(n + 3)) "/" $(n + 1)
-  if (block ~ /^no/) { key = after("comment"); gsub(/"/, "", key); if (!/ : drop/) add_frontend(key, key, at); next }
-  key = $NF; sub(/^[a-z]+-[A-Z0-9]+-/, "", key); split(key, word, "/"); add_frontend(key, word[1] "/" word[2], at)
+  if (block ~ /^no/) { # `drop` is for a Service whose endpoints are all on other nodes
+    key = after("comment"); gsub(/"/, "", key)
+    if (/ : (goto|jump) reject/) { EMPTY[key]; add_frontend(key, key == "" ? "-" : key, at) } else if (!/ : drop/) unread++
+  } else if (split(key = name_port(after("(goto|jump)")), word, "/") < 3) unread++
+  else add_frontend(family "," key, word[1] "/" word[2], at)
 }
 /^\tchain endpoint-[-A-Za-z0-9\/]+__[0-9a-f.]+\/[0-9]+ / {
-  split($2, word, "__"); key = word[1]; sub(/^[a-z]+-[A-Z0-9]+-/, "", key); split(word[2], word, "/")
+  split($2, word, "__"); key = family "," name_port(word[1]); split(word[2], word, "/")
   if (family == "ip6") gsub(/\./, ":", word[1])
   TARGETS[key] = TARGETS[key] " " family "," $2; ENDPOINT[family "," $2] = place(word[1], word[2])
   space = find_namespace(place(word[1], word[2]))
@@ -87,13 +115,19 @@ block ~ /^(service|no-endpoint)-(ips|services|nodeports)$/ && / : (goto|drop)/ {
 END {
   if (mode != "") print "mode", mode
   for (i = 1; i <= KEYS; i++) {
-    key = ORDER[i]; n = split(TARGETS[key], word); line = "service " NAMES[key] " " substr(FRONTENDS[key], 2)
-    if (!n && empty++ < most) report(line)
+    key = ORDER[i]; line = "service " NAMES[key] " " substr(FRONTENDS[key], 2)
+    # Since 1.36, only Services with session affinity have endpoint chains.
+    if (key ~ /^ip6?,/ && (TARGETS[key] == "" || key in SUSPECT)) read_rules(substr(key, 1, index(key, ",") - 1))
+    n = split(TARGETS[key], word)
+    if (!n && !(key in EMPTY)) unread++
+    else if (!n && empty++ < most) report(line)
     for (k = 1; k <= n; k++) {
+      if (ENDPOINT[word[k]] == "") { unread++; continue }
       if (find_namespace(ENDPOINT[word[k]]) == "" || key in SUSPECT && is_flushed(word[k])) continue
       if (local++ < most) report(line " " ENDPOINT[word[k]])
     }
   }
   for (line in PEERS) if (split(line, word, /[ :]/) && word[4] in PORTS) print line
   if (empty > most || local > most) print "cut"
+  if (unread) print "unread", unread
 }

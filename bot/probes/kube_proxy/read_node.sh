@@ -1,23 +1,37 @@
 # Prints the state of kube-proxy, and the Services that have an endpoint on this node or no endpoint at all.
 
-node= proxy= state=
+node= proxy= state= embedded=
 # shellcheck disable=SC2086 # split into words on purpose
 set -- $PLAN
 while [ $# -ge 2 ]; do
   # A node that runs in a container of this host (kind) has a network namespace of its own.
-  if may_manage_network "$1" self; then node=yes; [ "$2" = - ] || proxy=$1 state=$2; fi
+  if may_manage_network "$1" self; then
+    node=yes
+    case $2 in -) ;; embedded) embedded=yes ;; *) proxy=$1 state=$2 ;; esac
+  fi
   shift 2
 done
 [ -n "$node" ] || { echo absent; exit 0; }
 [ "$(id -u)" = 0 ] || { echo "only root can read kube-proxy's rules" >&2; exit 1; }
 
-fetch() { # port and path; prints the body, whatever the HTTP status
-  for host in 127.0.0.1 '[::1]'; do # with an IPv6 bindAddress, the metrics are on ::1 only
-    if command -v curl >/dev/null; then curl -gs -m 2 --noproxy '*' "http://$host:$1"; [ $? = 7 ] || return 0
-    else wget -q -T 2 -t 1 --no-proxy --max-redirect=0 --content-on-error -O - "http://$host:$1"; [ $? = 4 ] || return 0; fi
-  done 2>/dev/null | head -c "$MAX_RESPONSE_BYTES" # any user can listen on these ports if kube-proxy does not
+request() { # host, port, path; prints the body, whatever the HTTP status; fails if it cannot connect
+  if command -v curl >/dev/null; then curl -gs -m 2 --noproxy '*' "http://$1:$2$3"; [ $? != 7 ]
+  elif wget --help | grep -q max-redirect; then
+    wget -q -T 2 -t 1 --no-proxy --max-redirect=0 --content-on-error -O - "http://$1:$2$3"; [ $? != 4 ]
+  else # BusyBox's wget would follow a redirect to any address
+    printf 'GET %s HTTP/1.0\r\n\r\n' "$3" | busybox timeout 2 busybox nc "$(echo "$1" | tr -d '[]')" "$2"
+  fi
+}
+fetch() { # port, path; with an IPv6 bindAddress, the metrics are on ::1 only
+  { request 127.0.0.1 "$@" || request '[::1]' "$@"; } 2>/dev/null |
+    head -c "$MAX_RESPONSE_BYTES" # any user can listen on these ports if kube-proxy does not
 }
 echo "now $(date +%s)"
+echo "dataplane $(find_dataplane)"
+# A missing process proves nothing by itself, because a distribution may build kube-proxy into a program of its own.
+if [ -z "$proxy$embedded" ] && listeners=$(ss -ltn '( sport = :10249 or sport = :10256 )'); then
+  case $listeners in *:10249* | *:10256*) ;; *) echo 'ports closed' ;; esac
+fi
 if [ -n "$proxy" ]; then
   echo "process $state"
   prepare_unprivileged
@@ -27,14 +41,15 @@ if [ -n "$proxy" ]; then
     list_descriptors "/proc/$proxy/fd"
     [ -d "/proc/$proxy" ] && $unprivileged ss -tne state established '( sport != :10249 and sport != :10256 )' && echo read
   } | awk "$REMOVE_NAMES"'
-    NF == 3 { if ($3 ~ /^socket:/) own["ino:" substr($3, 9, length($3) - 9)]; next }
+    NF == 3 { if ($3 ~ /^socket:/) { own["ino:" substr($3, 9, length($3) - 9)]; sockets++ } next }
+    /:[0-9]+ .*:[0-9]+/ && !/ino:[0-9]/ { unfamiliar = 1 }
     match($0, /ino:[0-9]+/) && substr($0, RSTART, RLENGTH) in own && !/timer:\(on,[^,]*,([3-9]|[1-9][0-9])/ { open++ }
-    $0 == "read" { print "connections", open + 0 }'
+    $0 == "read" && sockets && !unfamiliar { print "connections", open + 0 }'
 fi
 if [ "$state" != T ]; then
-  fetch 10249/metrics | sed -n 's/^kubeproxy_sync_proxy_rules_last_\(queued_\)\{0,1\}timestamp_seconds/metric \1at/p' |
+  fetch 10249 /metrics | sed -n 's/^kubeproxy_sync_proxy_rules_last_\(queued_\)\{0,1\}timestamp_seconds/metric \1at/p' |
     awk 'NR <= 8 { print substr($0, 1, 200) }'
-  ! fetch 10256/livez | grep -q '"healthy": *false' || echo unhealthy
+  ! fetch 10256 /livez | grep -q '"healthy": *false' || echo unhealthy
 fi
 
 # Asking for a table that does not exist would load its module.
@@ -47,9 +62,9 @@ fi
     [ -z "$legacy" ] || ! grep -qs '^nat$' "/proc/net/${family}_tables_names" || $legacy
     [ -n "$nftables" ] || continue
     [ -z "$modern" ] || $modern
-    # Listing the whole table takes seconds in a large cluster. The names of its chains have the endpoints too.
+    # Listing the whole table takes seconds in a large cluster. Up to 1.35, the names of its chains have the endpoints too.
     nft list map $family kube-proxy service-ips || continue
     for map in service-nodeports no-endpoint-services no-endpoint-nodeports; do nft list map $family kube-proxy $map; done
     nft list chains $family
   done
-} 2>/dev/null | awk -v most="$MAX_ROWS" "$HEX_ADDRESS$LIST_SERVICES"
+} 2>/dev/null | awk -v most="$MAX_ROWS" "$HEX_ADDRESS$STRIP_COMMENTS$LIST_SERVICES"

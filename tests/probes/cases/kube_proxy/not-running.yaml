@@ -1,4 +1,5 @@
 text: |
   now 1798200100
+  ports closed
   mode iptables
 facts: {stalled: it is not running}

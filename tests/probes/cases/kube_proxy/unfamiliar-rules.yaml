@@ -1,0 +1,6 @@
+text: |
+  now 1798200100
+  mode nftables
+  unread 3
+facts: {empty: []}
+unseen: unfamiliar form
