@@ -34,7 +34,7 @@ findings:
       stray_there: 'i.multicast_out != null && i.multicast_out > 2 ? 1 : 0'
       heard_here: i.multicast_in != null && i.multicast_in > stray_here
       heard_there: theirs.exists(j, j.multicast_in != null && j.multicast_in > stray_there)
-      intervals_differ: theirs.exists(j, j.advert_interval != i.advert_interval)
+      intervals_differ: i.version == 2 && theirs.exists(j, j.advert_interval != i.advert_interval)
       daemon_gone: i.pid == 0 || theirs.exists(j, j.pid == 0)
     when: >-
       i.held.size() > 0 && (others.exists(o, o.keepalived.instances.exists(j, j.held.exists(a, a in i.held) &&
@@ -232,6 +232,10 @@ findings:
       stalled: >-
         others.filter(o, has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid && p.cause == "stall"
         && p.networks.exists(n, n in r.networks))).map(o, o.host)
+      restarted: >-
+        others.filter(o, r.late_inferred && has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid
+        && p.last_start != null && p.last_start <= r.last_late + 2.0 && p.networks.exists(n, n in r.networks)))
+        .map(o, o.host)
       checked: >-
         others.filter(o, has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid
         && p.cause == "check" && p.networks.exists(n, n in r.networks))).map(o, o.host)
@@ -278,7 +282,11 @@ findings:
       string(r.longest_stall) + " s, according to its own timers. It sent no adverts meanwhile, so the peer took over.
       The network is not the cause." : r.cause == "adverts" && stalled.size() > 0 ? "Adverts from " + stalled.join(", ")
       + " were missing because keepalived stalled on that host, as its own timers show. Fix that host; the network is
-      not the cause." : r.cause == "adverts" ? "No advert arrived from the master for at least " + string(r.master_down)
+      not the cause." : r.cause == "adverts" && restarted.size() > 0 ? "keepalived on " + restarted.join(", ") + " was
+      restarted when this host took over." : r.cause == "adverts" && r.late_inferred ? "No advert arrived from the
+      master in time, and no host in this run logged a stall or a restart. Either the network is dropping adverts, or
+      the master stopped sending them: keepalived logs the difference only with --log-detail."
+      : r.cause == "adverts" ? "No advert arrived from the master for at least " + string(r.master_down)
       + " s, and no host in this run logged a stall. The network between the routers is dropping or delaying multicast."
       : r.cause == "check" ? "A tracked health check on this host keeps failing and recovering (" + r.checks.join(", ")
       + "), and VRRP is reacting as configured. Fix what it tests, or set rise, fall and weight so that a single failure
@@ -290,8 +298,8 @@ findings:
       but its adverts did not reach " + deaf.join(", ") + " in time, so the network between them is dropping or delaying
       multicast." : "Diagnose the whole group in one run to see what the other router missed.") : r.cause == "refused" ?
       "Adverts are arriving but being rejected, because the routers have different passwords, versions, intervals or
-      addresses." : "The log shows no lost adverts, failed health checks, link changes or stalls, so something keeps
-      stopping and starting keepalived."} {r.cause != "stall" ? "" : waited ? "It was runnable but got no CPU time
+      addresses." : r.cause == "handover" ? "The master announced each time that it was stopping, so something keeps
+      stopping and starting keepalived." : "The log has no line that netdiag recognizes as a cause."} {r.cause != "stall" ? "" : waited ? "It was runnable but got no CPU time
       (`vrrp-starved`)." : "The machine or the cgroup was paused. Check for steal time, CPU throttling, VM suspension
       and swapping." + (told ? " keepalived was not waiting for a CPU, so a higher priority would not help." : " This
       kernel does not report whether keepalived was waiting for a CPU.")} Each failover can break connections, and
@@ -302,13 +310,14 @@ findings:
     short: >-
       {r.cause == "stall" ? "keepalived on this host stalled and sent no adverts, so the other router took over." :
       r.cause == "adverts" && stalled.size() > 0 ? "keepalived on " + stalled.join(", ") + " stalled and sent no
-      adverts." : r.cause == "adverts" ? "VRRP adverts from the other router are not arriving in time." : r.cause ==
+      adverts." : r.cause == "adverts" && restarted.size() > 0 ? "keepalived on " + restarted.join(", ") + " is being
+      restarted." : r.cause == "adverts" ? "VRRP adverts from the other router are not arriving in time." : r.cause ==
       "check" ? "A keepalived health check on this host keeps failing and recovering (" + r.checks.join(", ") + ")." :
       r.cause == "peer" ? "A keepalived health check on the other router keeps failing and recovering." : r.cause ==
       "interface" ? "The link on " + r.interface + " is flapping." : r.cause == "election" ? "The other router keeps
       taking over, because this host's VRRP adverts are not reaching it." : r.cause == "refused" ? "VRRP adverts are
-      being rejected, because the routers' configurations differ." : "Something keeps stopping and starting
-      keepalived."}
+      being rejected, because the routers' configurations differ." : r.cause == "handover" ? "Something keeps stopping
+      and starting keepalived." : "keepalived's log does not show why."}
     units:
       moves: {label: Failed over, unit: times in ten minutes}
       seconds_since_last: {label: Most recent, unit: seconds ago}
@@ -337,21 +346,23 @@ findings:
           {r.cause == "stall" && waited ? "Give keepalived more CPU time, or set vrrp_rt_priority in its global_defs" :
           r.cause == "stall" ? "Find out what is pausing this host: swapping (vrrp_no_swap in global_defs prevents
           that), a frozen cgroup, or the hypervisor (snapshots, migrations)" : r.cause == "adverts" && stalled.size() >
-          0 ? "Follow the remediation steps for " + stalled.join(", ") + ", where keepalived is stalling" : r.cause
+          0 ? "Follow the remediation steps for " + stalled.join(", ") + ", where keepalived is stalling" :
+          r.cause == "handover" || (r.cause == "adverts" && restarted.size() > 0) ? "Find out what is restarting
+          keepalived, such as a configuration management tool or a watchdog" : r.cause
           == "adverts" || r.cause == "election" ? "Allow VRRP between the routers (" + r.multicast_group + ", IP
           protocol 112). Look for IGMP/MLD snooping without a querier, an ACL, or packet loss" : r.cause == "check" ||
           r.cause == "peer" ? "Fix the service that is failing the health check, or increase `fall` and `rise` in the
           vrrp_script block" : r.cause == "interface" ? "Check the cable, transceiver and switch port" : r.cause ==
           "refused" ? "Give both routers the same version, password, advert_int and addresses in keepalived.conf" :
-          "Find out what is restarting keepalived, such as a configuration management tool or a watchdog"}
+          "Start keepalived with --log-detail, and diagnose the whole group in one run"}
       # nopreempt does not help with missing adverts: the master never leaves its state, and wins the next election.
       - say: >-
-          {r.cause in ["stall", "adverts", "election"] ? "As a stopgap, raise advert_int so that the failover timeout (three intervals) exceeds the longest gap between adverts. Reload all routers at the same time, because mismatched intervals cause a split brain" :
+          {r.cause in ["stall", "adverts", "election"] ? "As a stopgap, raise advert_int so that the failover timeout (three intervals) exceeds the longest gap between adverts" + (r.version == 2 ? ". Reload all routers at the same time, because in VRRPv2 mismatched intervals cause a split brain" : "") :
           r.cause == "refused" ? "" : "As a stopgap, set preempt_delay 300 and state BACKUP in vrrp_instance " + r.name
           + " on all routers, so that a recovered router waits before it takes the address back"}
     looks_like:
       - "A single or planned failover is not reported as flapping. netdiag reports this only if the address has moved several times and is still moving."
-      - "A failover caused by restarting keepalived is treated as planned."
+      - "Without --log-detail, a restart of the master looks like lost adverts, unless you diagnose the whole group."
     sources:
       - RFC 3768 (VRRPv2), RFC 5798 (VRRPv3); keepalived.conf(5)
 
@@ -365,6 +376,10 @@ findings:
       stalled: >-
         others.filter(o, has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid && p.cause == "stall"
         && p.networks.exists(n, n in r.networks))).map(o, o.host)
+      restarted: >-
+        others.filter(o, r.late_inferred && has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid
+        && p.last_start != null && p.last_start <= r.last_late + 2.0 && p.networks.exists(n, n in r.networks)))
+        .map(o, o.host)
       mine: keepalived.instances.filter(i, i.pid == r.pid && i.name == r.name)
       # Same test as in vrrp-starved.
       waited: >-
@@ -375,19 +390,22 @@ findings:
       ago: >-
         r.last_move == null ? "" : r.last_move >= 120.0 ? string(int(r.last_move / 60.0)) + " minutes ago"
         : string(int(r.last_move)) + " s ago"
-      # keepalived 1.x does not log late timers.
+      # keepalived logs late timers only since 2.1.
       halted: r.cause == "stall" || (r.stood_still != "" && !(r.cause in ["check", "interface", "refused"]))
       why: >-
         waited && r.stalls > 0 ? " while waiting for a CPU" : r.stood_still != "" ? " while the whole machine was
         paused" : told ? ", probably while the whole machine was paused" : ""
       reason: >-
         halted ? "keepalived on this host stalled" + (r.longest_stall > 0.0 ? " for " + stall : "") + why :
-        stalled.size() > 0 ? "keepalived on " + stalled.join(", ") + " stalled and sent no adverts" : r.cause ==
+        stalled.size() > 0 ? "keepalived on " + stalled.join(", ") + " stalled and sent no adverts" :
+        r.cause == "adverts" && restarted.size() > 0 ? "keepalived on " + restarted.join(", ") + " was restarted" :
+        r.cause == "adverts" && r.late_inferred ? "the master stopped, or its adverts did not arrive" : r.cause ==
         "adverts" ? "the master's adverts did not arrive" : r.cause == "check" ? "a tracked health check on this host
         changed state (" + r.checks.join(", ") + ")" : r.cause == "peer" ? "the other router lowered its priority, as it
         does when a tracked health check fails" : r.cause == "interface" ? "an interface went down or came up" : r.cause
         == "refused" ? "adverts were rejected" : r.cause == "election" ? "another router took over while this one was
-        running" : "a router was stopped or started"
+        running" : r.cause == "handover" ? "a router was stopped or started" : r.cause == "preempted" ? "a router with a
+        higher priority took over" : "of something that the log does not show"
     # Repeated failovers are reported as `vrrp-flapping`.
     when: r.moves > 0 && !(r.moves >= params.moves && r.flapping)
     age: r.last_move
@@ -434,8 +452,8 @@ findings:
     by_hand:
       - say: A single failover needs no action. If this is a VM, check the hypervisor's events at that time
       - say: >-
-          If it recurs, raise advert_int so that the failover timeout (three intervals) exceeds the pause. Reload all routers at the
-          same time, because mismatched intervals cause a split brain
+          If it recurs, raise advert_int so that the failover timeout (three intervals) exceeds the pause{r.version == 2 ? ". Reload all
+          routers at the same time, because in VRRPv2 mismatched intervals cause a split brain" : ""}
     looks_like:
       - Repeated failovers are reported as `vrrp-flapping`, which is critical.
       - "A keepalived stall that is too short to cause a failover is not reported."
@@ -476,11 +494,15 @@ findings:
       stalled: >-
         others.filter(o, has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid && p.cause == "stall"
         && p.networks.exists(n, n in r.networks))).map(o, o.host)
+      restarted: >-
+        others.filter(o, r.late_inferred && has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid
+        && p.last_start != null && p.last_start <= r.last_late + 2.0 && p.networks.exists(n, n in r.networks)))
+        .map(o, o.host)
       mates: >-
         others.filter(o, has(o.keepalived_log) && o.keepalived_log.routers.exists(p, p.vrid == r.vrid
         && p.networks.exists(n, n in r.networks))).map(o, o.host)
       mine: keepalived.instances.filter(i, i.pid == r.pid && i.name == r.name)
-    when: r.late >= 2 && r.late_now
+    when: r.late >= 2 && r.late_now && (!r.late_inferred || restarted.size() == 0)
     severity: critical
     scope:
       netns: r.netns
@@ -509,9 +531,9 @@ findings:
       reading them in time, so its socket buffer is overflowing." : stalled.size() > 0 ? "keepalived on " +
       stalled.join(", ") + " stalled at those times, according to its own timers, and sent its adverts late. The network
       is not the cause." : mates.size() > 0 ? "Neither this host nor the sender (" + mates.join(", ") + ") logged a
-      stall, so the adverts were lost in transit. Check for multicast snooping without a querier, ports that do not
+      stall, so the adverts were lost in transit, unless the sender is older than keepalived 2.1, which logs none. Check for multicast snooping without a querier, ports that do not
       flood multicast, rules that block protocol 112, and packet loss." : "keepalived on this host did not stall. To
-      tell whether the sender stalled or the network lost the adverts, diagnose both hosts together."} No fix is
+      tell whether the sender stalled" + (r.late_inferred ? ", was restarted," : "") + " or the network lost the adverts, diagnose both hosts together."} No fix is
       proposed, because this host is only the receiver.
     harm: connections to {r.addresses[0]} are unstable
     relief: connections to {r.addresses[0]} are stable again
@@ -542,11 +564,12 @@ findings:
           stalled.size() > 0 ? "Follow the remediation steps for " + stalled.join(", ") + ", where keepalived is
           stalling" : "If adverts are lost, check the path for packet loss, ACLs, or IGMP/MLD snooping with no querier"}
       - say: >-
-          As a stopgap, raise advert_int so that the failover timeout (three intervals) exceeds the longest gap between adverts. Reload all routers at the
-          same time, because mismatched intervals cause a split brain
+          As a stopgap, raise advert_int so that the failover timeout (three intervals) exceeds the longest gap between adverts{r.version == 2 ? ". Reload all
+          routers at the same time, because in VRRPv2 mismatched intervals cause a split brain" : ""}
     explains: [vrrp-flapping]
     looks_like:
       - "If you diagnose both routers together, netdiag can detect a stall in the sender's log and report it as the cause."
+      - "Without --log-detail, a restart of the master looks the same, unless you diagnose both routers together."
       - Adverts that arrive but are rejected are logged differently, and do not count as missing.
     sources:
       - RFC 3768 (VRRPv2), RFC 5798 (VRRPv3); keepalived.conf(5)
@@ -716,5 +739,6 @@ findings:
     explains: [vrrp-split-brain]
     looks_like:
       - A host without a keepalived configuration is not checked.
+      - If a process with another name has a VRRP socket, the result is unknown.
     sources:
       - RFC 3768 (VRRPv2), RFC 5798 (VRRPv3); keepalived.conf(5)

@@ -6,7 +6,9 @@ label_files() { # pid; the reader's output cannot name another process or begin 
     started { print (/^(--|not-read)/ ? "" : $0) }'
 }
 print_running_configuration() { # pid; the configuration that this keepalived was started with
-  run_as_process "$1" "$READ_KEEPALIVED_FILES" | label_files "$1"
+  its_hostname=$(nsenter -t "$1" -u uname -n 2>/dev/null)
+  case $its_hostname in -* | *[!A-Za-z0-9_.-]*) its_hostname=unusual ;; esac
+  run_as_process "$1" "$READ_KEEPALIVED_FILES" '' "$its_hostname" | label_files "$1"
 }
 print_default_configuration() {
   run_as_owner "$DEFAULT_CONFIG" "$READ_KEEPALIVED_FILES" | label_files 0

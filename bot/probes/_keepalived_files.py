@@ -40,7 +40,7 @@ def define_readers(awk_filter: str, max_bytes: int) -> str:
         "_keepalived_files.read_files.sh",
         DEFAULT_CONFIG=DEFAULT_PATH,
         MAX_CONFIG_BYTES=max_bytes,
-        CONFIG_FILTER=awk_filter,
+        CONFIG_FILTER=read_script(__name__, "_keepalived_files.select_lines.awk") + awk_filter,
         DROP_UNUSED=read_script(__name__, "_keepalived_files.drop_unused.awk"),
     )
     return read_script(
@@ -97,7 +97,7 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str, b
         words = expanded.split()
         budget.lines -= max(0, len(expanded) - len(line)) // _LINE_LENGTH + len(words) // _LINE_WORDS
         if words and words[0].startswith("@"):
-            words = words[1:]  # `@ID`: a line for one configuration id only
+            words = [UNRESOLVED]  # the host applies `@ID`, except in the value of a variable
         if not words:
             continue
         if words[0].startswith("include") and len(words) > 1 and len(stack) < MAX_DEPTH:

@@ -1,6 +1,7 @@
 # Runs without privileges, and prints a filtered keepalived configuration with the files that it includes.
 #
-# The main file is the argument, or else the one that the command line on standard input names.
+# The arguments are the main file and the hostname of keepalived's UTS namespace. If the first is empty, the command line
+# on standard input names the file.
 # shellcheck disable=SC2154 # set by the file functions: root, arguments, restored, absolute, printable
 
 print_file() ( # absolute path, levels of includes left; fails if a file could not be read
@@ -16,9 +17,17 @@ print_file() ( # absolute path, levels of includes left; fails if a file could n
   done
 )
 
-if [ $# = 0 ]; then
+read_option() { # letter, long name; prints its last value
+  { option_values "-[CDGIPRVXdln]*$1|--$2"; printf '%s\n' "$arguments" | sed -n "s/^-$1\\(.\\)/\\1/p"; } | tail -n 1
+}
+
+hostname=${2:-$(uname -n)}
+export CONFIG_ID="${hostname%%.*}"
+if [ -z "$1" ]; then
   read_arguments
-  path=$({ option_values '-[CDPdln]*f|--use-file'; printf '%s\n' "$arguments" | sed -n 's/^-f\(.\)/\1/p'; } | tail -n 1)
+  id=$(read_option i config-id)
+  CONFIG_ID=${id:-$CONFIG_ID}
+  path=$(read_option f use-file)
   restore_line_breaks "${path:-$DEFAULT_CONFIG}"
   set -- "$restored"
 fi

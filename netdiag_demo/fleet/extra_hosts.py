@@ -90,7 +90,7 @@ def _gateway_role(priority: int) -> HostRole:
         (
             HostService("syslog", ("syslog.py",), {"READY": "/dev/log"}),
             HostService("tracked", ("api.py", "8080")),
-            HostService("keepalived", ("/usr/sbin/keepalived", "-n", "-D", "-P", "-p", "/run/keepalived-main.pid")),
+            HostService("keepalived", ("/usr/sbin/keepalived", "--dont-fork", "-p", "/run/keepalived-main.pid")),
         ),
         files={
             "etc/keepalived/keepalived.conf": f"""\

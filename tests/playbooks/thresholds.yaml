@@ -234,7 +234,7 @@ link-flaps:
 
 # kubernetes
 kube-proxy-not-syncing:
-  given: {kube_proxy: {mode: ipvs, stalled: it is not running}}
+  given: {kube_proxy: {mode: ipvs, replaced_by: "", stalled: it is not running}}
   pairs:
     - {ipvs.suspects: [{address: a, accepted: 0, unanswered: 0, syn_recv: X}], 4: warning, 5: critical}
 service-wrong-target-port:
@@ -746,7 +746,11 @@ vrrp-moved:
     - {r: {flapping: true, moves: X}, 2: info, 3: healthy}
 vrrp-adverts-late:
   pairs:
-    - {r: {late_now: true, late: X}, 1: healthy, 2: critical}
+    - {r: {late_now: true, late_inferred: false, late: X}, 1: healthy, 2: critical}
+    - r: {late_now: true, late_inferred: true, late: 2, last_late: 8.0, vrid: 51, networks: [a]}
+      others: [{host: b, keepalived_log: {routers: [{vrid: 51, networks: [a], last_start: X}]}}]
+      10.0: healthy
+      10.01: critical
 vrrp-sender-silent:
   given: {i: {pid: 7, held: [10.0.0.100], stopped: false, runs: 0, advert_interval: 2.0}}
   pairs:

@@ -31,7 +31,8 @@ vrrp_instance VI_1
     $LINE
   }
   interface ${KEY_NIC} # s3cret
-  @main priority 150
+  @^another-router priority 150
+  @another-router priority 90
   $ID
   advert_int 0.5
   nopreempt

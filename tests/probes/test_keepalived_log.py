@@ -1,5 +1,6 @@
 """The history of a virtual router is read correctly from keepalived's log: how often it moved, and why."""
 
+import subprocess
 from datetime import UTC, datetime
 
 import pytest
@@ -95,8 +96,22 @@ REFUSED = """\
 02:13 (VI_1) Receive advertisement timeout
 02:13 (VI_1) Entering MASTER STATE
 """
+WITHOUT_DETAIL = "".join(line for line in ITS_BACKUP.splitlines(keepends=True) if "timeout" not in line)
+V2_INTERVAL = "02:12 (VI_1) advertisement interval mismatch with 10.9.9.1 mine=1 sec rcv'd=2 sec\n"
+V3_INTERVAL = "02:12 (VI_1) advertisement interval mismatch ours = 100 centi-sec rcv'd=200 centi-sec\n"
+TAKEOVER = "02:13 (VI_1) Entering MASTER STATE\n"
+SAME_PRIORITY = """\
+02:20 (VI_1) Master received advert from 10.9.9.3 with same priority 100 but higher IP address than ours
+02:20 (VI_1) Entering BACKUP STATE
+"""
+STRICT_MASTER = "02:06 (VI_1) Received advert from 10.9.9.2 with lower priority 100, ours 150\n"
 
 STORIES = {
+    "without --log-detail": (WITHOUT_DETAIL, {"moves": 4, "cause": "adverts", "late": 2}),
+    "VRRPv2 rejects another interval": (V2_INTERVAL + TAKEOVER, {"cause": "refused", "refused": 1}),
+    "VRRPv3 accepts another interval": (V3_INTERVAL + TAKEOVER, {"cause": "adverts", "refused": 0}),
+    "equal priorities": (SAME_PRIORITY, {"moves": 1, "cause": "preempted"}),
+    "lower_prio_no_advert": (STRICT_MASTER, {"moves": 2, "cause": "election"}),
     "starved master": (STARVED_MASTER, {"moves": 4, "cause": "stall", "late": 0, "stalls": 2, "checks": ()}),
     "its backup": (ITS_BACKUP, {"moves": 4, "cause": "adverts", "late": 2, "stalls": 0}),
     "a check comes and goes": (CHECK_FLAPS, {"moves": 2, "cause": "check", "late": 0, "checks": ("tracked",)}),
@@ -115,8 +130,12 @@ def lines(text: str) -> list[str]:
 
 
 @pytest.mark.parametrize(("text", "told"), STORIES.values(), ids=STORIES.keys())
-def test_what_was_written_around_a_move_says_what_made_it(text: str, told: dict[str, object]) -> None:
-    found = build_history(parse_events(lines(text), NOW, 0.0), NOW, interval=1.0, master_down=3.6)
+@pytest.mark.parametrize("reduced", [False, True], ids=["as logged", "as the host sends it"])
+def test_what_was_written_around_a_move_says_what_made_it(text: str, told: dict[str, object], reduced: bool) -> None:
+    log = "\n".join(lines(text))
+    if reduced:
+        log = subprocess.check_output(["awk", "-v", "kind=own", keepalived_log.REDUCE], input=log, text=True)
+    found = build_history(parse_events(log.splitlines(), NOW, 0.0), NOW, interval=1.0, master_down=3.6)
     seen = {
         "moves": len(found.moves), "late": len(found.late), "stalls": len(found.stalls),
         **{name: getattr(found, name) for name in ("cause", "checks", "links", "refused")},

@@ -25,7 +25,6 @@ def around(first: float, last: float) -> tuple[float, ...]:
         ("check", -6, 1, ("check",)),
         ("start", -6, 0, ()),
         ("init", -1, 1, ()),
-        ("timeout", -1, 1, ("adverts",)),
         ("refused", -6, 0, ("refused",)),
         ("goodbye", -6, 0, ("handover",)),
         ("lower", -6, 0, ("peer",)),
@@ -34,7 +33,8 @@ def around(first: float, last: float) -> tuple[float, ...]:
 def test_an_event_explains_a_move_only_within_its_window(
     other: str, first: float, last: float, causes: tuple[str]
 ) -> None:
-    move, plain = ("election", "election") if other == "goodbye" else ("enter MASTER", "handover")
+    explains_timeout = other in ("init", "refused", "goodbye", "lower")
+    move, plain = ("election", "election") if explains_timeout else ("enter MASTER", "adverts")
     found = [history((0, move), (at, other)).causes[:1] for at in around(first, last)]
     assert found == [(plain,), causes, causes, (plain,)]
 
@@ -80,8 +80,24 @@ def test_a_return_to_backup_keeps_the_cause_of_the_previous_move(other: str) -> 
     found = history(
         (-40, "enter MASTER"), (-20.3, "enter FAULT"), (0, "enter BACKUP"), (0, other), (20, "enter MASTER")
     )
-    assert found.causes == ("handover", "interface", "interface", "handover")
+    assert found.causes == ("adverts", "interface", "interface", "adverts")
     assert found.moves == (140, 120.3, 100, 80)
+
+
+@pytest.mark.parametrize(
+    ("before", "late", "inferred"),
+    [((), (100,), True), (((0, "timeout"),), (100,), False), (((-1, "lower"),), (), False)],
+)
+def test_a_change_to_master_implies_a_timeout_that_was_not_logged(
+    before: tuple[tuple[float, str], ...], late: tuple[float, ...], inferred: bool
+) -> None:
+    found = history((-50, "enter BACKUP"), *before, (0, "enter MASTER"))
+    assert (found.late, found.late_inferred) == (late, inferred)
+
+
+def test_a_move_without_a_logged_reason_has_an_unknown_cause() -> None:
+    assert history((0, "enter BACKUP")).cause == "unknown"
+    assert history((0, "higher"), (0, "enter BACKUP")).cause == "preempted"
 
 
 def test_a_repeated_state_is_not_a_move() -> None:

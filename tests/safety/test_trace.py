@@ -27,7 +27,7 @@ ROOT_PROGRAMS = {
     *("sh", "awk", "cat", "cut", "date", "env", "find", "grep", "head", "id", "ls", "readlink", "sed", "sleep", "sort"),
     *("stat", "tail", "tr", "true", "wc", "xargs", "timeout", "setsid", "setpriv", "nsenter", "unshare", "mount"),
     *("bash", "dd", "fold", "od"),  # the DNS client
-    *("ip", "ss", "tc", "nft", "ethtool", "wg", "dmesg", "getent", "nslookup", "python3", "curl", "wget"),
+    *("ip", "ss", "tc", "nft", "ethtool", "wg", "dmesg", "uname", "getent", "nslookup", "python3", "curl", "wget"),
     *(f"{tool}{kind}-save" for tool in ("iptables", "ip6tables") for kind in ("", "-legacy", "-nft")),
 }
 THROUGH_A_PROCESS = re.compile(r"/proc/\d+/(root|cwd|exe|fd/\d+)(/|$)")

@@ -3,7 +3,7 @@
 # An allowlist, because checkers may contain credentials. It prints one line per input line to preserve line numbers,
 # and `unresolved` for templates that only keepalived can expand.
 
-  { sub(/(^|[ \t])[#!].*/, ""); sub(/^[ \t]*(@[^ \t]+[ \t]+)?/, ""); sub(/[ \t\r]+$/, "") }
+  { sub(/(^|[ \t])[#!].*/, ""); sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, "") }
   /^include/ { print ($2 ~ /[{$]/ ? "unresolved" : $1 " " $2); next }
   /^[$][A-Za-z0-9_]+=/ { print (/=[0-9a-fA-F]*[.:][0-9a-fA-F.: ]+$/ || (/=[0-9]+$/ && !/=....../) ? $0 : ""); next }
   /^[$~]/ { print "unresolved"; next }

@@ -68,6 +68,8 @@ class VrrpRouter(InNamespace):
     """Networks of the interface's own addresses. Routers can only conflict if they share one."""
     multicast_group: str = "224.0.0.18"
     """Destination of its multicast adverts: "224.0.0.18", or "ff02::12" for IPv6."""
+    version: int = 2
+    """VRRP version, 2 or 3. Only version 2 rejects adverts with another interval."""
 
 
 class VrrpInstance(VrrpRouter):
@@ -147,6 +149,8 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> KeepalivedFacts:
     if not_read:
         raise NoEvidence(not_read[0])
     first, last = parse_reading(first_text), parse_reading(readings[-1].text)
+    if first.has_other_speaker:  # keepalived.conf can rename the processes
+        raise NoEvidence("a process has a VRRP socket, but none is named keepalived")
     parents = {pid: parse_number(fields[1]) for pid, (_, fields) in first.stats.items()}
     daemons = [pid for pid in first.stats if parents[pid] not in first.stats]
     unread = {pid: why for pid in daemons if (why := _explain_unread(pid, first))}
@@ -244,6 +248,7 @@ def _build_instance(
         preempt=router.preempt,
         addresses=addresses,
         multicast_group="ff02::12" if router.ipv6 else "224.0.0.18",
+        version=3 if router.ipv6 else router.version,
         held=[address for address in addresses if address in begun and address in ended],
         passing=[address for address in addresses if (address in begun) != (address in ended)],
         networks=_find_own_networks(here, router),

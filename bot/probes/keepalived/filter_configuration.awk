@@ -8,7 +8,7 @@
       word ~ /^(use_vmac|nopreempt|virtual_ipaddress(_excluded)?|unicast_peer|track_[a-z]+)$/
   }
   function keep(text,   word) { # a statement without braces
-    sub(/^[ \t]*(@[^ \t]+[ \t]+)?/, "", text)
+    sub(/^[ \t]+/, "", text)
     if (!split(text, word)) return
     head = word[1]; unnamed = 0
     if (is_setting(head)) print substr(text, 1, 300)

@@ -30,6 +30,7 @@ echo "-- net"
 [ -z "$pids" ] || grep -sHE '^IpExt:|^Ip6(In|Out)McastPkts|:0070 |^[0-9]+[[:space:]]|^[[:space:]]+[0-9A-F]{8} ' $nets
 echo "-- host"
 grep -shE '^(cpu|some) ' /proc/stat /proc/pressure/cpu
+[ -n "$pids" ] || ! grep -qs ':0070 ' /proc/net/raw /proc/net/raw6 || echo vrrp-socket
 if [ -n "$pids" ] && may_read files; then
   grep -sH '' $groups | run_as_nobody "$READ_CGROUPS" |
     grep -xE '(nr_throttled [0-9]{1,19}|no-realtime|frozen 1|FROZEN) [0-9]{1,10}'

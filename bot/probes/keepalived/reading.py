@@ -70,6 +70,8 @@ class KeepalivedReading:
     uids: dict[int, int] = field(default_factory=dict)
     throttled_by_pid: dict[int, int] = field(default_factory=dict)
     frozen_pids: set[int] = field(default_factory=set)
+    has_other_speaker: bool = False
+    """Whether the host has a VRRP socket although no process is named keepalived."""
 
 
 _UID = re.compile(r"Uid:\s+([0-9]{1,10})")
@@ -175,6 +177,8 @@ def _parse_host_state(look: KeepalivedReading, lines: Sequence[str]) -> None:
                 look.throttled_by_pid[parse_number(pid)] = parse_number(count)
             case ["frozen", "1", pid] | ["FROZEN", pid]:
                 look.frozen_pids.add(parse_number(pid))
+            case ["vrrp-socket"]:
+                look.has_other_speaker = True
             case ["no-realtime", *pids]:
                 look.no_realtime.update(map(parse_number, pids))
 

@@ -39,7 +39,8 @@ class VrrpHistory(VrrpRouter):
     cause: str
     """Most frequent cause of the last four moves: "stall" (keepalived did not run), "adverts" (none arrived), "check"
     (a tracked script or process on this host), "peer" (the other router lowered its priority), "interface", "refused"
-    (adverts were rejected), "handover" (a router was stopped on purpose) or "election". Empty without a move."""
+    (adverts were rejected), "handover" (a router was stopped on purpose), "preempted" (by a router with a higher
+    priority), "election" or "unknown". Empty without a move."""
     late: int
     """How often the master-down timer expired without a local reason in the log."""
     last_late: Seconds[float | None]
@@ -64,6 +65,11 @@ class VrrpHistory(VrrpRouter):
     """Addresses of other routers that sent adverts with a lower or higher priority."""
     earlier_move: Seconds[Annotated[float | None, NONE]] = None
     """Seconds since the last move of the past 30 minutes, if there was none in the last ten; otherwise null."""
+    late_inferred: bool = False
+    """Whether `late` only follows from the changes to MASTER. Without `--log-detail`, a master that was stopped looks
+    the same in the log as lost adverts."""
+    last_start: Seconds[Annotated[float | None, NONE]] = None
+    """Seconds since keepalived started; null if that was more than ten minutes ago."""
 
 
 class KeepalivedLogFacts(Facts):
@@ -81,6 +87,7 @@ LOOK_BACK = 1800.0
 _KEEP = (
     "Entering|Now in|timer expired|advert|VRRP_Script|[Qq]uorum|effective priority|Netlink reports|is reporting"
     "|Starting Keepalived|Starting VRRP|Startup complete|Transition to|new MASTER election|invalid|mismatch|Dropping"
+    "|wrong"
 )
 
 GATHER = Gather((), awk=read_script(__name__, "gather.awk"))
@@ -193,6 +200,8 @@ def _summarize_router(
         late=len(found.late),
         last_late=found.late[-1] if found.late else None,
         late_now=is_ongoing(found.late),
+        late_inferred=found.late_inferred,
+        last_start=found.last_start,
         stalls=len(found.stalls),
         longest_stall=round(found.longest_stall, 3),
         last_stall=found.stalls[-1] if found.stalls else None,

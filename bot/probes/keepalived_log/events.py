@@ -1,14 +1,14 @@
 """Reconstructs the state changes of a virtual router, and their causes, from the log of keepalived 1.x or 2.x.
 
 The cause is taken from the surrounding lines: "Receive advertisement timeout" alone may mean a lost advert, a failed
-check or a planned handover.
+check or a planned handover. Version 2 logs that line only with `--log-detail`, which Debian's unit does not pass.
 """
 
 import re
 from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta, timezone
 from itertools import pairwise
 from operator import attrgetter
@@ -22,6 +22,7 @@ _LATEST = 4
 _NEAR = 2.5
 """Maximum seconds between related log lines. Most timestamps are whole seconds."""
 _TOGETHER = 3.5
+_INFERRED = "inferred"
 _TIME = attrgetter("at")
 
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
@@ -47,14 +48,16 @@ _OF_ROUTER = (
     ("enter", re.compile(r"(?:Now in|Entering) (MASTER|BACKUP|FAULT|STOP)(?: STATE| mode)")),
     ("timeout", re.compile(r"Receive advertisement timeout|Transition to MASTER STATE")),
     ("lower", re.compile(r"received lower priority \(\d{1,3}\) advert|forcing a new MASTER election")),
-    ("election", re.compile(r"Received (?:lower prio|advert.* with lower priority).*forcing new election")),
-    ("higher", re.compile(r"received advert(?: from \S{1,60})? with higher prio|Received higher prio advert")),
+    ("election", re.compile(r"Received (?:lower prio|advert.* with lower priority)")),
+    ("higher", re.compile(r"received advert(?: from \S{1,60})? with (?:higher|same) prio|Received higher prio advert")),
     ("goodbye", re.compile(r"received priority 0 advert", re.IGNORECASE)),
     ("check", re.compile(r"Changing effective priority from")),
     (
         "refused",
         re.compile(
-            r"invalid (?:passwd|auth|version|TTL|ttl|vrid)|authentication|bogus VRRP|Dropping received VRRP|mismatch"
+            r"invalid (?:passwd|auth|version|TTL|ttl|vrid)|authentication|bogus VRRP|Dropping received VRRP"
+            r"|^mismatch|interval mismatch (?:with \S{1,60} )?mine|(?:ip_tot_len|length|VRID) mismatch"
+            r"|wrong (?:VRRP )?version"
             r"|(?:expecting|incorrect|different) (?:.{0,40})(?:authent|interval|address)",
             re.IGNORECASE,
         ),
@@ -166,12 +169,15 @@ class RouterHistory:
     links: int
     refused: int
     rivals: tuple[str, ...]
+    late_inferred: bool = False
+    last_start: float | None = None
 
     @property
     def cause(self) -> str:
         """Most frequent cause of the latest moves."""
-        counts = Counter(cause for cause in self.causes[-_LATEST:] if cause != "handover")
-        return counts.most_common(1)[0][0] if counts else "handover" if self.causes else ""
+        latest = self.causes[-_LATEST:]
+        faults = [cause for cause in latest if cause not in ("handover", "preempted", "unknown")]
+        return Counter(faults or latest).most_common(1)[0][0] if latest else ""
 
 
 def is_ongoing(ages: Sequence[float]) -> bool:
@@ -207,7 +213,7 @@ class _Timeline:
 def build_history(
     found: Sequence[LogEvent], now: float, *, interval: float, master_down: float, horizon: float = HORIZON
 ) -> RouterHistory:
-    recent = [event for event in found if now - horizon <= event.at <= now + _NEAR]
+    recent = [event for event in _add_timeouts(found) if now - horizon <= event.at <= now + _NEAR]
     # the first result of a check after a start is not a change
     starts = _Timeline(e for e in recent if e.kind == "start")
     mine = [e for e in recent if e.kind != "check" or not starts.has_near(e, "start", 2 * _NEAR, 0)]
@@ -237,7 +243,24 @@ def build_history(
         links=sum(e.kind == "link" for e in mine),
         refused=sum(e.kind == "refused" for e in mine),
         rivals=tuple(dict.fromkeys(e.sender for e in mine if e.sender)),
+        late_inferred=any(e.detail == _INFERRED for e in late),
+        last_start=next((round(now - e.at, 1) for e in reversed(mine) if e.kind == "start"), None),
     )
+
+
+def _add_timeouts(events: Iterable[LogEvent]) -> Iterator[LogEvent]:
+    """Add the timeouts that were not logged. A backup becomes master only when its master-down timer expires."""
+    state = ""
+    is_logged = False
+    for event in events:
+        if event.kind == "timeout":
+            is_logged = True
+        elif event.kind in ("enter", "init"):
+            if event.detail == "MASTER" and state != "MASTER" and not is_logged:
+                yield replace(event, kind="timeout", detail=_INFERRED)
+            state = event.detail
+            is_logged = False
+        yield event
 
 
 def _merge_close_times(times: Sequence[float], gap: float) -> list[LogEvent]:
@@ -271,7 +294,10 @@ def _find_cause(event: LogEvent, timeline: _Timeline, timeouts: _Timeline, maste
         "refused": leaves and timeline.has_near(event, "refused", before, 0),
         "handover": leaves and timeline.has_near(event, "goodbye", before, 0),
         "peer": leaves and timeline.has_near(event, "lower", before, 0),
+        "election": event.kind == "election",
     }
-    # A return to BACKUP has the same cause as the move before it.
-    other = last if not leaves and last else "election" if event.kind == "election" else "handover"
-    return next((cause for cause, holds in candidates.items() if holds), other)
+    if cause := next((cause for cause, holds in candidates.items() if holds), ""):
+        return cause
+    if last and not leaves:  # a return to BACKUP has the same cause as the move before it
+        return last
+    return "preempted" if timeline.has_near(event, "higher", 1.0, 0) else "unknown"

@@ -9,12 +9,14 @@ BEGIN {
   add_phrase("Entering (MASTER|BACKUP|FAULT|STOP) STATE( [(]init[)])?|(Now in|Entering) (MASTER|BACKUP|FAULT|STOP)( STATE| mode)")
   add_phrase("Receive advertisement timeout|Transition to MASTER STATE")
   add_phrase("received lower priority [(][0-9][0-9]?[0-9]?[)] advert|forcing a new MASTER election")
-  add_phrase("Received (lower prio|advert.* with lower priority).*forcing new election",
+  add_phrase("Received (lower prio|advert.* with lower priority)",
     "Received advert with lower priority, forcing new election")
-  add_phrase("received advert( from [^ ]+)? with higher prio|Received higher prio advert", "Received higher prio advert")
+  add_phrase("received advert( from [^ ]+)? with (higher|same) prio|Received higher prio advert", "Received higher prio advert")
   add_phrase("[Rr]eceived priority 0 advert")
   add_phrase("Changing effective priority from( [0-9][0-9]?[0-9]? to [0-9][0-9]?[0-9]?)?")
-  add_phrase("[Ii]nvalid (passwd|auth|version|TTL|ttl|vrid|VRID)|[Aa]uthentication|bogus VRRP|Dropping received VRRP|[Mm]ismatch")
+  add_phrase("[Ii]nvalid (passwd|auth|version|TTL|ttl|vrid|VRID)|[Aa]uthentication|bogus VRRP|Dropping received VRRP")
+  # VRRPv3 logs "interval mismatch ours", and accepts the advert.
+  add_phrase("interval mismatch (with [^ ]+ )?mine|(ip_tot_len|length|VRID) mismatch|wrong (VRRP )?version", "mismatch")
   add_phrase("([Ee]xpecting|[Ii]ncorrect|[Dd]ifferent) .*(authent|interval|address)", "mismatch")
 
   CLOCK = "[0-9][0-9]:[0-9][0-9]:[0-9][0-9]([.][0-9]+)?"
@@ -46,7 +48,7 @@ function reduce_pause(text) {
 
 # The first lines show how far back the log goes.
 { is_first = NR < 3 && kind != "others" }
-{ is_event = kind == "others" ? /time jump|soft lockup|detected stall|unstable/ : $0 ~ EVENT_PATTERN && !/gratuitous ARP/ }
+{ is_event = kind == "others" ? /time jump|soft lockup|detected stall|unstable/ : $0 ~ EVENT_PATTERN && !/gratuitous ARP|approaching window/ }
 is_first || is_event {
   text = substr($0, 1, 400); program = tag = ""
   if (!(is_console = match(text, CONSOLE_TIME)) && !match(text, SYSLOG_TIME) || RLENGTH > 40) next

@@ -97,7 +97,7 @@ pair-in-namespaces-4:
   facts:
     - 'routers.1.state = "BACKUP"'
     - 'routers.1.moves = 1'
-    - 'routers.1.cause = "handover"'
+    - 'routers.1.cause = "unknown"'
 pair-in-namespaces-5:
   case: vrrp/recordings/pair-in-namespaces
   edits:
@@ -132,7 +132,7 @@ pair-in-namespaces-7:
   facts:
     - 'reaches = 5.0'
     - 'routers.1.state = "MASTER"'
-    - 'routers.1.cause = "handover"'
+    - 'routers.1.cause = "adverts"'
 pair-in-namespaces-8:
   case: vrrp/recordings/pair-in-namespaces
   edits:
@@ -143,7 +143,7 @@ pair-in-namespaces-8:
   facts:
     - 'reaches = 5.0'
     - 'routers.1.state = "MASTER"'
-    - 'routers.1.cause = "handover"'
+    - 'routers.1.cause = "adverts"'
 pair-in-namespaces-9:
   case: vrrp/recordings/pair-in-namespaces
   edits:
@@ -195,7 +195,7 @@ pair-in-namespaces-13:
   facts:
     - 'reaches = 5.0'
     - 'routers.1.state = "MASTER"'
-    - 'routers.1.cause = "handover"'
+    - 'routers.1.cause = "adverts"'
 pair-in-namespaces-14:
   case: vrrp/recordings/pair-in-namespaces
   edits:
@@ -226,7 +226,7 @@ pair-in-namespaces-16:
   facts:
     - 'reaches = 5.0'
     - 'routers.1.state = "MASTER"'
-    - 'routers.1.cause = "handover"'
+    - 'routers.1.cause = "adverts"'
 pair-in-namespaces-17:
   case: vrrp/recordings/pair-in-namespaces
   edits:
