@@ -629,6 +629,7 @@ findings:
       miss: flow_filter.near_miss
     when: >-
       flow_route.forth.outcome == "local" && !flow_route.virtual && size(flow_seen.listeners) == 0 && miss != null
+      && (!flow_route.bypasses_firewall || unknown(flow_route.dataplane + " can forward this port in eBPF"))
     severity: critical
     scope: {to: flow_route.to, port: flow_route.port}
     evidence: {rule: miss.rule}
@@ -995,6 +996,8 @@ findings:
     when: >-
       flow_route.port > 0 && flow_route.forth.outcome == "local" && size(flow_route.servers) == 0 && !flow_route.virtual
       && size(flow_seen.listeners) == 0
+      && (!flow_route.bypasses_firewall || flow_attempts.attempts.exists(a, a.outcome == "refused")
+      || unknown(flow_route.dataplane + " can forward this port in eBPF"))
     severity: critical
     scope: {to: flow_route.to, port: flow_route.port}
     say: >-
@@ -1119,8 +1122,11 @@ findings:
     let:
       certain: '[flow_filter.decided_by, flow_filter.reply_decided_by].filter(d, d != null)'
       # counters decide between rules that may or may not match
-      counting: flow_filter.denials.filter(d, flow_filter.sent > 0 && d.counted && d.packets >= flow_filter.sent)
-      uncounted: flow_filter.denials.filter(d, flow_filter.sent > 0 && !d.counted && flow_filter.lost >= flow_filter.sent)
+      counting: >-
+        flow_filter.denials.filter(d, !d.unknown_action && flow_filter.sent > 0 && d.counted && d.packets >= flow_filter.sent)
+      uncounted: >-
+        flow_filter.denials.filter(d, !d.unknown_action && flow_filter.sent > 0 && !d.counted
+        && flow_filter.lost >= flow_filter.sent)
       limits: >-
         flow_filter.rate_limits.filter(l, (!l.counted || l.packets > 0) && flow_attempts.attempts.exists(a,
         a.outcome in (l.rejects ? ["refused", "unreachable"] : ["silent"])))
@@ -1151,6 +1157,8 @@ findings:
         accept"
     when: >-
       proven || limited || size(uncounted) > 0 || (size(flow_filter.unread) > 0 && unknown(flow_filter.unread[0])) ||
+      flow_filter.denials.exists(u, u.unknown_action && (!u.counted || u.packets > 0) &&
+      unknown("netdiag does not know what this firewall rule does: " + u.rule)) ||
       (flow_filter.sent == 0 && size(flow_filter.denials) > 0 && unknown("a firewall rule may deny it: " +
       flow_filter.denials[0].rule))
     whole: false
@@ -1451,6 +1459,7 @@ findings:
       size(tables) > 0 && !flow_route.forth.route.contains(" table ") && c.from_container && c.host_connects != null
       && c.host_connects
       && (flow_filter.source_nat == null ? unknown("the NAT rules could not be evaluated") : flow_filter.source_nat == "")
+      && (!flow_route.bypasses_firewall || unknown(flow_route.dataplane + " can masquerade in eBPF"))
     severity: critical
     scope: {to: flow_route.to, interface: flow_route.forth.interface}
     evidence: {source: flow_route.source, table: "tables[0]"}
@@ -1553,6 +1562,7 @@ findings:
       && !(flow_route.forth.neighbour in ["FAILED", "INCOMPLETE"]) && backend != flow_route.source
       && (!bridged || flow_route.bridge_filter != "1")
       && (flow_filter.source_nat == null ? unknown("the NAT rules could not be evaluated") : flow_filter.source_nat == "")
+      && (!flow_route.bypasses_firewall || unknown(flow_route.dataplane + " can masquerade in eBPF"))
     severity: critical
     scope: {to: flow_route.to, interface: flow_route.card}
     evidence: {backend: backend, bridge_filter: 'bridged ? flow_route.bridge_filter : ""'}
@@ -1633,6 +1643,7 @@ findings:
       && flow_route.forth.outcome == "sent" && flow_route.forth.interface != flow_route.card
       && !to_container && flow_route.forth.tunnel_port == 0
       && (flow_filter.source_nat == null ? unknown("the NAT rules could not be evaluated") : flow_filter.source_nat == "")
+      && (!flow_route.bypasses_firewall || unknown(flow_route.dataplane + " can masquerade in eBPF"))
     severity: critical
     scope: {to: flow_route.to, interface: flow_route.forth.interface}
     evidence: {source: flow_route.source, host_connects: c.host_connects}
@@ -1959,6 +1970,67 @@ findings:
       - say: Find the last hop that answers
         run: "tracepath -n {flow_route.to}"
       - say: '{mixed && family == "IPv6" ? "Until IPv6 works, prefer IPv4: add `precedence ::ffff:0:0/96 100` to /etc/gai.conf" : ""}'
+
+  - id: path-ebpf-refused
+    title: An eBPF program is failing connect()
+    traits: {layer: firewall}
+    let:
+      error: 'flow_attempts.attempts[0].outcome == "forbidden" ? "EPERM" : "EHOSTUNREACH"'
+    # There is a route and no rule in the way, so the kernel itself has no reason to fail at once.
+    when: >-
+      flow_route.dataplane != "" && flow_route.source == "" && flow_route.forth.outcome == "sent"
+      && flow_filter.verdict == "accept" && size(flow_attempts.attempts) > 0
+      && flow_attempts.attempts.all(a, a.outcome == "forbidden" || a.outcome == "unreachable" && a.milliseconds == 0.0)
+    severity: critical
+    scope: {to: flow_route.to, port: flow_route.port}
+    evidence: {dataplane: flow_route.dataplane, error: error}
+    say: >-
+      gets {error} before any packet is sent, probably because {flow_route.dataplane}'s eBPF load balancer has no backend
+      for {flow_route.to}; netdiag cannot read its maps
+    because: >-
+      The route exists and the firewall accepts the connection. {flow_route.dataplane} translates Service addresses
+      inside connect(), and fails the call if the Service has no backend. A security module can cause the same error.
+    harm: "connections to {flow_route.to} are failing"
+    relief: "connections to {flow_route.to} are working again"
+    short: "connect() is failing with {error}, probably because the Service has no backend in {flow_route.dataplane}."
+    units:
+      dataplane: {label: eBPF dataplane}
+      error: {label: Error}
+    looks_like: ["With kube-proxy, a Service without endpoints is rejected by a firewall rule. See `path-filtered`."]
+    sources: ["https://github.com/cilium/cilium/issues/45184", "https://github.com/projectcalico/felix/pull/3069"]
+    by_hand:
+      - say: Check that the Service has ready endpoints
+        run: kubectl get services,endpointslices --all-namespaces
+      - say: >-
+          List the backends with `{flow_route.dataplane == "Cilium" ? "cilium-dbg service list" : "calico-node -bpf nat
+          dump"}` in this node's {flow_route.dataplane} pod
+
+  - id: path-ebpf-unread
+    title: An eBPF dataplane handles the connection
+    traits: {layer: connection, rank: fallback}
+    when: >-
+      flow_route.bypasses_firewall && size(flow_attempts.attempts) > 0
+      && flow_attempts.attempts.all(a, a.outcome == "silent")
+    severity: warning
+    scope: {to: flow_route.to}
+    evidence: {dataplane: flow_route.dataplane}
+    say: "runs {flow_route.dataplane}, whose eBPF network policies, Services and NAT netdiag cannot read"
+    because: >-
+      {flow_route.dataplane} can drop, translate and redirect packets before the firewall and conntrack see them, so a
+      connection that it drops leaves no trace there.
+    harm: "connections to {flow_route.to} are hanging"
+    relief: "connections to {flow_route.to} are working again"
+    short: "netdiag cannot see what {flow_route.dataplane}'s eBPF programs do with the connection."
+    units:
+      dataplane: {label: eBPF dataplane}
+    looks_like: ["This finding names a limit of the diagnosis. The cause may be on another host or in the network."]
+    sources: ["https://docs.cilium.io/en/stable/operations/troubleshooting/"]
+    by_hand:
+      - say: Check whether a network policy selects the client or the server
+        run: kubectl get networkpolicies --all-namespaces
+      - say: >-
+          Look for drops with `{flow_route.dataplane == "Cilium" ? "cilium-dbg monitor --type drop" : "calico-node -bpf
+          counters dump"}` in this node's {flow_route.dataplane} pod
 
   - id: path-lost-in-transit
     title: The next host has no trace of the connection

@@ -28,7 +28,7 @@ class Attempt(Facts):
     outcome: str
     """"answered" (data arrived), "connected", "sent" (UDP without a reply, which may be a success), "closed" (right
     after connecting), "mute" (connected, but the expected greeting never came), "refused", "unreachable", "silent",
-    "no port" (ephemeral ports are exhausted) or "forbidden" (by this host's firewall)."""
+    "no port" (ephemeral ports are exhausted) or "forbidden" (EPERM, from this host's firewall or an eBPF program)."""
     milliseconds: Milliseconds[float]
     """Milliseconds until the connection was established or failed."""
     sender: str

@@ -77,6 +77,8 @@ advertised='^Icmp6InRouterAdvertisements[[:space:]]+[1-9]'
   conf=/proc/sys/net/ipv6/conf/${file##*/}
   [ "$(at cat "$conf/accept_ra")$(at cat "$conf/forwarding")" != 11 ] || say "ignores_ra ${file##*/}"
 done
+dataplane=$(find_dataplane)
+[ -z "$dataplane" ] || say "dataplane $dataplane $flow_pid"
 say "bridge_filter $(at cat "/proc/sys/net/bridge/bridge-nf-call-ip${family%4}tables" 2>/dev/null)"
 case $flow_to in *:*) set -- ipv6/conf/all/forwarding ;; *)
   set -- ipv4/ip_forward ipv4/conf/all/rp_filter ${flow_card:+"ipv4/conf/$flow_card/rp_filter"} ;;

@@ -15,6 +15,7 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import NONE, Facts, JoinedFacts, NotApplicable, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes
+from bot.probes._dataplane import FIND_DATAPLANE
 from bot.probes._flow import ENTER_FLOW, HEX_ADDRESS, LINK_HEADER, LINK_KIND, parse_hex_address, require_address
 from bot.probes._names import RESOLVE
 from bot.probes._text import parse_number, require_tools
@@ -185,18 +186,24 @@ class FlowRouteFacts(Facts):
     """The container whose namespace this is. It is added by netdiag."""
     container_subnets: Annotated[dict[str, str], NONE] = Field(default_factory=dict)
     """The subnet of each address that root's containers on this host have. It is added by netdiag."""
+    dataplane: str = ""
+    """The machine's eBPF dataplane, "Cilium" or "Calico"; empty if it has none. It also acts on a pod's connect()."""
+    bypasses_firewall: bool = False
+    """Whether this is the namespace in which `dataplane` can translate, forward and drop packets without any rule."""
 
 
 SCRIPT = (
     ENTER_FLOW
     + require_tools("ip")
     + RESOLVE
+    + FIND_DATAPLANE
     + read_script(__name__, "flow_route.describe_link.sh")
     + read_script(__name__, "flow_route.look_up.sh", HEX_ADDRESS=HEX_ADDRESS)
 )
 
 _SETTINGS = 5
 """Number of fields that describe the connection in the `asked` line. The sysctl values follow them."""
+_NEIGHBOUR_STATES = ("REACHABLE", "STALE", "DELAY", "PROBE", "FAILED", "INCOMPLETE", "PERMANENT", "NOARP", "NONE")
 _MAC = re.compile(r"[0-9a-f]{2}(?::[0-9a-f]{2}){5}")
 
 
@@ -219,7 +226,7 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowRouteFacts:
                 about = routes.setdefault(word, {"answer": rest})
             case "link" | "neighbour" | "matched" | "remote" | "port" | "routed" | "blackhole":
                 about[word] = rest
-            case "default" | "bridge_filter" | "gone" | "ignores_ra":
+            case "default" | "bridge_filter" | "gone" | "ignores_ra" | "dataplane":
                 general[word] = rest
             case "asked":
                 asked = rest.split()
@@ -238,6 +245,7 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowRouteFacts:
     to, port, protocol, source, card, forwards, *filters = asked
     answers = {word: _parse_answer(route) for word, route in routes.items()}
     default = dict(pairwise(general.get("default", "").split()))
+    dataplane, _, pid = general.get("dataplane", "").partition(" ")
     return FlowRouteFacts(
         to=require_address(to) if names else sanitize_text(to, 60),
         port=parse_number(port),
@@ -259,6 +267,8 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowRouteFacts:
         bridge_filter=sanitize_text(general.get("bridge_filter", ""), 4),
         lost_address=require_address(general["gone"]) if "gone" in general else "",
         ignores_ra=sanitize_text(general.get("ignores_ra", ""), 40),
+        dataplane=sanitize_text(dataplane, 20),
+        bypasses_firewall=pid == "0",
     )
 
 
@@ -283,7 +293,7 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
         interface=sanitize_text(after.get("dev", ""), 40),
         source=require_address(after["src"]) if "src" in after else "",
         mtu=parse_number(mtu) if mtu.isdecimal() else 0,
-        neighbour=sanitize_text(near[-1], 20) if len(near) > 1 else "",
+        neighbour=next((word for word in reversed(near) if word in _NEIGHBOUR_STATES), ""),
         mac=next((word for word in near if _MAC.fullmatch(word)), ""),
         route=sanitize_text(" ".join(lines.get("matched", "").partition(" proto ")[0].split()), 120),
         own_mac=sanitize_text(attributes.get("link/ether", ""), 20),

@@ -216,6 +216,9 @@ def _has_arrived(hop: InspectedHop) -> bool | None:
         return True
     if rules is None or rules.verdict != "accept" or hop.step.flow.protocol != "tcp":
         return None
+    route = hop.facts("flow_route", FlowRouteFacts)
+    if route and route.bypasses_firewall:
+        return None
     would_be_tracked = state.entries and not state.why_untracked and not rules.untracked
     if _accepts(hop) or would_be_tracked:
         return False
