@@ -255,8 +255,10 @@ findings:
     by_hand:
       - say: Find the unit or container that sets the CPU limit
         run: "systemctl status --no-pager {a.pid}"
-      - say: '{q.unit == "" ? "" : "Raise the CPU quota of " + q.unit + ", for example to two CPUs"}'
-        run: "systemctl set-property {q.unit} CPUQuota=200%"
+      - say: >-
+          {q.unit == "" ? "" : "Show the CPU quota of " + q.unit + " (1s is 100%, or one CPU), then set a higher
+          CPUQuota= with `systemctl set-property`. The change is permanent unless you add --runtime"}
+        run: "systemctl show -p CPUQuotaPerSecUSec {q.unit}"
       - say: >-
           {q.unit == "" ? "Raise the container's CPU limit (resources.limits.cpu for a pod), or reduce its load" : ""}
     explains:

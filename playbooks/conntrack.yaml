@@ -76,6 +76,9 @@ findings:
     by_hand:
       - say: Count the entries by source address (requires the conntrack package, or conntrack-tools on RHEL)
         run: "nsenter -t {netns.namespaces[id].pid} -n conntrack -L | cut -d= -f2 | sort | uniq -c | sort -n"
+      - say: >-
+          {netns.namespaces.exists(k, netns.namespaces[k].pod != "") ? "To keep a higher limit, set conntrack.maxPerCore
+          or conntrack.min in kube-proxy's configuration. kube-proxy can overwrite the sysctl when it starts" : ""}
     explains:
       - conntrack-near-full
       - retransmission-spike

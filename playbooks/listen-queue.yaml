@@ -518,6 +518,8 @@ findings:
         run: "nsenter -t {netns.namespaces[id].pid} -n sysctl -w net.ipv4.tcp_syncookies=1"
       - say: Otherwise, check for denials by a security module, and for a route back to the clients
         run: journalctl -k --since=-1h | grep -i denied
+      - say: While auditd is running, as on RHEL, the denials are in the audit log instead
+        run: ausearch -m avc -ts recent
     looks_like:
       - "Accept queue overflows also increase ListenDrops. netdiag excludes them from this finding and reports them as `accept-queue-overflow`."
       - "If SYNs go unanswered but ListenDrops is not rising, look for a firewall rule that drops them."

@@ -9,7 +9,7 @@ from bot.actions._sysctl_boot import add_drop_in, find_boot_source, find_late_mo
 from bot.core.change.action import Refused
 from bot.core.change.change import Argv, HostCheck
 from bot.core.visit.snapshot import Snapshot
-from bot.probes.netns import Namespace
+from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.sysctl_boot import SysctlBootFacts
 
 DROP_IN = "/etc/sysctl.d/zz-netdiag-{}.conf"
@@ -31,6 +31,12 @@ IN_HOST_NETNS = HostCheck(about="network namespace of the login", argv=("sh", "-
 
 _SAFE_IN_PODS = re.compile(r"net\.ipv4\.(ip_local_port_range|tcp_(syncookies|fin_timeout|keepalive_\w+|[rw]mem))")
 """The sysctls that netdiag can set and the kubelet allows by default since Kubernetes 1.32."""
+_KUBE_PROXY_SETTINGS = {
+    "net.netfilter.nf_conntrack_max": "conntrack.maxPerCore or conntrack.min",
+    "net.netfilter.nf_conntrack_tcp_timeout_established": "conntrack.tcpEstablishedTimeout",
+    "net.netfilter.nf_conntrack_tcp_timeout_close_wait": "conntrack.tcpCloseWaitTimeout",
+}
+"""The sysctls that kube-proxy writes at each start by default, and where it takes their values from."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +62,7 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
     old = next((f"{key} = {file.assignments[0].value}" for file in boot.drop_ins if file.path == path), "")
     read = HostCheck(about=path, argv=("sh", "-c", READ_FILE, "sh", path), expect=old or "absent")
     reload = find_reload_source(boot, key)
+    caveat = f"{reload} if someone runs `sysctl -p` or `sysctl --system`" if reload and reload.value != value else ""
     return DropIn(
         path=path,
         write=("sh", "-c", REPLACE_FILE, "sh", path, line, old) if old else ("sh", "-c", WRITE_FILE, "sh", path, line),
@@ -65,8 +72,17 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
         before=read,
         after=read.model_copy(update={"expect": line}),
         is_new=not old,
-        caveat=f"{reload} if someone runs `sysctl -p` or `sysctl --system`" if reload and reload.value != value else "",
+        caveat="; ".join(filter(None, (caveat, _describe_kube_proxy(key, snapshot)))),
     )
+
+
+def _describe_kube_proxy(key: str, snapshot: Snapshot) -> str:
+    """Empty unless the host runs pods, and kube-proxy would overwrite the value."""
+    spaces = snapshot.facts("netns")
+    is_node = isinstance(spaces, NetnsFacts) and any(space.pod for space in spaces.namespaces.values())
+    if not is_node or key not in _KUBE_PROXY_SETTINGS:
+        return ""
+    return f"kube-proxy can overwrite it at each start, so set {_KUBE_PROXY_SETTINGS[key]} in its configuration"
 
 
 def _find_obstacle(boot: SysctlBootFacts, path: str, key: str, value: str) -> str:
@@ -91,18 +107,25 @@ def is_set_at_boot(key: str, value: str, snapshot: Snapshot) -> bool:
 
 def describe_reset(key: str, value: str, space: Namespace, owner: str, snapshot: Snapshot) -> str:
     """What resets a value that is not persistent. Empty if the host sets the same value at boot."""
-    setting, boot = f"{key}={value}", snapshot.facts("sysctl_boot")
+    setting = f"{key}={value}"
     if space.pod and not space.host:
         return _advise_pod(key, value)
     if not space.host:
         event = "restarts" if space.engine else "is replaced"
         return f"The value is lost when {owner} {event}. {_advise_owner(setting, space, owner)}"
+    if overwritten := _describe_kube_proxy(key, snapshot):
+        return f"{overwritten}."
+    return _describe_boot(key, value, snapshot)
+
+
+def _describe_boot(key: str, value: str, snapshot: Snapshot) -> str:
+    boot = snapshot.facts("sysctl_boot")
     if not isinstance(boot, SysctlBootFacts):
         return "The value is lost at the next reboot. To keep it, request the change with persist=true."
     if source := find_boot_source(boot, key):
         return "" if source.value == value else f"{source} at boot."
     if module := find_late_module(boot, key):
-        return f"To keep it, add {module} to /etc/modules-load.d and {setting} to /etc/sysctl.d."
+        return f"To keep it, add {module} to /etc/modules-load.d and {key}={value} to /etc/sysctl.d."
     return "No sysctl file sets it at boot. To keep it, request the change with persist=true."
 
 

@@ -714,3 +714,12 @@ def test_a_revert_brings_no_forbidden_value_back() -> None:
     ):
         asked = params.model_validate({"netns": "host", "key": key, "value": new})
         assert (judge(asked, set_value(key, old, new)) is None) == allowed, key
+
+
+@pytest.mark.parametrize("pod", ["web/shop-0", ""])
+def test_only_a_node_with_pods_is_advised_to_set_the_conntrack_limit_in_kube_proxy(pod: str) -> None:
+    host = place("1").model_copy(update={"host": True})
+    spaces = NetnsFacts.model_construct(namespaces={"1": host, "2": place("2", pod=pod)})
+    seen = Snapshot("node", datetime.now(UTC), 0.0, "", {"netns": (spaces,)})
+    advice = _sysctl_persist.describe_reset("net.netfilter.nf_conntrack_max", "524288", host, "", seen)
+    assert ("conntrack.maxPerCore" in advice) == bool(pod)
