@@ -15,12 +15,21 @@ RATE_LIMITED = frozenset({"ratelimited", "rate_limited"})
 TOKEN_REFUSED = frozenset({"account_inactive", "invalid_auth", "not_authed", "token_expired", "token_revoked"})
 """Error codes after which every call fails until the token is replaced."""
 
+BLOCKS_REJECTED = frozenset(
+    {"invalid_arguments", "invalid_blocks", "invalid_blocks_format", "msg_blocks_too_long", "msg_too_long"}
+)
+"""Error codes for a message that Slack may still accept without its blocks."""
+
 CALL_ERRORS = (SlackClientError, aiohttp.ClientError, TimeoutError)
 """Exceptions of a call that Slack refuses (SlackApiError and others) or that cannot reach Slack."""
 
 
 class SlackBusy(SlackClientError):
     """The call was not made because it would have to wait too long for the rate limit."""
+
+
+class ResponseRefused(SlackClientError):
+    """A response URL refused a message. The argument is Slack's error code."""
 
 
 CANNOT_POST: Mapping[str, str] = {
@@ -41,6 +50,8 @@ CANNOT_POST: Mapping[str, str] = {
 def error_code(error: BaseException) -> str:
     if isinstance(error, SlackBusy):
         return "ratelimited"
+    if isinstance(error, ResponseRefused):
+        return str(error)
     if not isinstance(error, SlackApiError):
         return type(error).__name__
     # For an HTML error page the SDK gives an empty dict, and for plain text a string.

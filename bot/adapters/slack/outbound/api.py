@@ -1,29 +1,45 @@
 """Calls Slack's Web API so that lost replies, rate limits and outages neither lose nor duplicate messages.
 
 Posts and edits are retried indefinitely; only a refusal is an error. If the reply to a `chat.postMessage` is lost, the
-message is searched for by its metadata before it is sent again.
+message is searched for by its metadata before it is sent again. If Slack rejects a message's blocks, `_deliver` sends
+it as plain text.
 """
 
 import json
+import re
+from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
-from typing import Any
+from http import HTTPStatus
+from typing import Any, TypeVar
 
 import structlog
 from slack_sdk.errors import SlackApiError
+from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
-from bot.adapters.slack.errors import CALL_ERRORS, error_code, is_outage, may_have_succeeded
+from bot.adapters.slack.errors import (
+    BLOCKS_REJECTED,
+    CALL_ERRORS,
+    ResponseRefused,
+    error_code,
+    is_outage,
+    may_have_succeeded,
+)
 from bot.adapters.slack.outbound.call_queue import MESSAGE, Urgency
 from bot.adapters.slack.session import SlackSession, find_retry_delay
-from bot.adapters.slack.views.blocks import ALT_MAX, Block, File, Message, fallback_text, rich_text_block, text_line
+from bot.adapters.slack.views.blocks import ALT_MAX, Block, File, Message, fallback_text
+from bot.adapters.slack.views.text_only import build_text_only
 from bot.blockkit import find_violations
 from bot.core.text import sanitize_text
 from bot.engine.lease import confirm_work
 
 log = structlog.get_logger()
+T = TypeVar("T")
 
 EVENT_TYPE = "netdiag_post"
 MAX_INTERNAL_ERRORS = 3
 """Consecutive internal errors from Slack after which a message counts as refused."""
+NO_LINKS = {"link_names": False, "parse": "none"}
+NO_MARKUP = NO_LINKS | {"unfurl_links": False, "unfurl_media": False, "mrkdwn": False}
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +64,7 @@ class SlackApi(SlackSession):
         urgency: Urgency = Urgency.RESULT,
     ) -> PostedMessage:
         """Post a message exactly once, identified by `key`. Raises SlackApiError if Slack refuses it."""
-        arguments = _post_arguments(channel, message)
+        arguments: dict[str, Any] = NO_MARKUP | {"channel": channel}
         arguments["metadata"] = {"event_type": EVENT_TYPE, "event_payload": {"key": key}}
         if thread:
             arguments |= {"thread_ts": thread, "reply_broadcast": broadcast}
@@ -58,7 +74,7 @@ class SlackApi(SlackSession):
                 found = await self.sought(channel, thread, key) if attempt else None
                 if found is not None:
                     return found
-                answer = await self.client.api_call(MESSAGE, json=arguments, urgency=urgency)
+                answer = await self._send(MESSAGE, message, arguments, urgency=urgency)
                 return PostedMessage(answer["channel"], answer["ts"])
             except CALL_ERRORS as error:
                 await self._wait_after(error, attempt, channel=channel, key=key)
@@ -66,8 +82,16 @@ class SlackApi(SlackSession):
 
     async def post_directly(self, user: str, message: Message) -> PostedMessage:
         """Send a DM, which needs only `chat:write`. It is not resent after a lost reply: the bot cannot search DMs."""
-        answer = await self.client.api_call(MESSAGE, json=_post_arguments(user, message))
+        answer = await self._send(MESSAGE, message, NO_MARKUP | {"channel": user})
         return PostedMessage(answer["channel"], answer["ts"])
+
+    async def _send(
+        self, method: str, message: Message, arguments: Mapping[str, Any], **how: Any
+    ) -> AsyncSlackResponse:
+        """Call a method that takes a message. `how` is passed on to :meth:`CountedClient.api_call`."""
+        return await _deliver(
+            message, lambda one: self.client.api_call(method, json={**one.body(), **arguments}, **how)
+        )
 
     async def _wait_after(self, error: Exception, attempt: int, **about: str) -> None:
         """Wait before the next attempt. Raises the error if another attempt is useless."""
@@ -109,7 +133,7 @@ class SlackApi(SlackSession):
         attempt = 0
         while True:
             try:
-                await self.client.api_call("chat.update", json=_edit_arguments(posted, message), urgency=urgency)
+                await self._send("chat.update", message, _edit_arguments(posted), urgency=urgency)
             except CALL_ERRORS as error:
                 await self._wait_after(error, attempt, channel=posted.channel, ts=posted.ts)
             else:
@@ -121,7 +145,7 @@ class SlackApi(SlackSession):
         if not self.queue.has_room("chat.update"):
             return False
         try:
-            await self.client.api_call("chat.update", json=_edit_arguments(posted, message), patience=0)
+            await self._send("chat.update", message, _edit_arguments(posted), patience=0)
         except CALL_ERRORS as error:
             log.info("slack.progress.lost", fault=error_code(error))
             return False
@@ -134,13 +158,23 @@ class SlackApi(SlackSession):
         else:
             arguments |= {"file": file.data} if file.data else {"content": file.text}
         arguments |= {"thread_ts": thread} if thread else {}
-        arguments |= {"blocks": json.dumps([said])} if said else {}
+        if said is None:
+            await self._upload_once(channel, thread, file.name, arguments)
+            return
+
+        async def send(comment: Message) -> None:
+            shown = {"blocks": json.dumps(comment.blocks)} if comment.blocks else {"initial_comment": comment.text}
+            await self._upload_once(channel, thread, file.name, arguments | shown)
+
+        await _deliver(Message(fallback_text(file.title), (said,)), send)
+
+    async def _upload_once(self, channel: str, thread: str, name: str, arguments: Mapping[str, Any]) -> None:
         try:
             await self.client.files_upload_v2(**arguments)
         except CALL_ERRORS as error:
             if not thread or not may_have_succeeded(error):
                 raise
-            if not await self.shared(channel, thread, file.name):
+            if not await self.shared(channel, thread, name):
                 await self.client.files_upload_v2(**arguments)
 
     async def shared(self, channel: str, thread: str, name: str) -> bool:
@@ -162,39 +196,58 @@ class SlackApi(SlackSession):
         Without `thread`, Slack shows the reply in the channel even if the button is in a thread. With `replace`, it
         replaces the button's message.
         """
-        await confirm_work()
+        arguments: dict[str, Any] = {"response_type": "ephemeral", "replace_original": replace}
+        arguments |= {"thread_ts": thread} if thread else {}
+
+        async def send(one: Message) -> None:
+            await confirm_work()
+            answer = await self.hook(url).send_dict(one.body() | arguments)
+            if answer.status_code != HTTPStatus.OK:  # the webhook client returns errors, it does not raise
+                raise ResponseRefused(_read_response_error(answer.status_code, answer.body))
+
         try:
-            body = ensure_valid(message).body() | {"response_type": "ephemeral", "replace_original": replace}
-            answer = await self.hook(url).send_dict(body | ({"thread_ts": thread} if thread else {}))
+            await _deliver(message, send)
+        except ResponseRefused as error:
+            log.warning("slack.respond.refused", fault=error_code(error))
+            return False
         except CALL_ERRORS as error:
             log.warning("slack.respond.lost", fault=error_code(error))
             return False
-        if answer.status_code != 200:  # noqa: PLR2004 - the webhook client returns errors, it does not raise
-            log.warning("slack.respond.refused", status=answer.status_code, body=answer.body[:200])
-        return answer.status_code == 200  # noqa: PLR2004
+        return True
 
     async def whisper(self, channel: str, user: str, thread: str, message: Message) -> None:
         """Send an ephemeral message. Slack does not guarantee delivery, so this is never the only record."""
-        arguments: dict[str, Any] = ensure_valid(message).body() | {"channel": channel, "user": user}
+        arguments: dict[str, Any] = NO_LINKS | {"channel": channel, "user": user}
         arguments |= {"thread_ts": thread} if thread else {}
-        await self.client.chat_postEphemeral(**arguments)
+        await self._send("chat.postEphemeral", message, arguments)
 
 
-def _post_arguments(channel: str, message: Message) -> dict[str, Any]:
-    plain = {"unfurl_links": False, "unfurl_media": False, "link_names": False, "mrkdwn": False, "parse": "none"}
-    return ensure_valid(message).body() | {"channel": channel} | plain
+def _edit_arguments(posted: PostedMessage) -> dict[str, Any]:
+    return NO_LINKS | {"channel": posted.channel, "ts": posted.ts}
 
 
-def _edit_arguments(posted: PostedMessage, message: Message) -> dict[str, Any]:
-    where = {"channel": posted.channel, "ts": posted.ts, "link_names": False, "parse": "none"}
-    return ensure_valid(message).body() | where
+def _read_response_error(status: int, body: str) -> str:
+    """The error code of a response URL, which comes alone or in a JSON object."""
+    found = re.fullmatch(r"\s*(\w+)\s*", body) or re.search(r'"error": ?"(\w+)"', body)
+    return found[1] if found else f"http_{status}"
+
+
+async def _deliver(message: Message, send: Callable[[Message], Awaitable[T]]) -> T:
+    """Send a message, or its plain text if Slack rejects the blocks. Every message passes through here."""
+    message = ensure_valid(message)
+    try:
+        return await send(message)
+    except CALL_ERRORS as error:
+        if error_code(error) not in BLOCKS_REJECTED or not message.blocks:
+            raise
+        log.exception("slack.message.rejected", fault=error_code(error))  # Slack's response names the invalid block
+    return await send(build_text_only(message))
 
 
 def ensure_valid(message: Message) -> Message:
-    """Return the message, or only its text if its blocks are invalid, which is a bug and is logged as an error."""
+    """Return the message, or its plain text if its blocks are invalid, which is a bug and is logged as an error."""
     wrong = find_violations(message.body())
     if not wrong:
         return message
     log.error("slack.message.unfit", faults=[str(fault) for fault in wrong[:5]])
-    said = message.text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
-    return Message(message.text or fallback_text("(no text)"), (rich_text_block(text_line(said)),))
+    return build_text_only(message)

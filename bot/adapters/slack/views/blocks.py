@@ -35,6 +35,8 @@ class Message:
 
     text: str
     blocks: tuple[Block, ...]
+    without_buttons: str = ""
+    """What the reader can do instead of clicking, if Slack rejects the blocks."""
 
     def body(self) -> dict[str, Any]:
         return {"text": self.text, "blocks": list(self.blocks)}

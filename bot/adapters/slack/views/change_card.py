@@ -81,7 +81,8 @@ def _build_approval_card(record: ChangeRecord, token: str, around: CardContext) 
     deny = build_button(DENY, "Deny…", token, f"Deny this fix on {record.change.host}, with a reason")
     decisions = [_approve_button(record, token), deny]
     row = actions_block(*decisions, _details_button(record, token), _build_menu(APPROVE_WITH_REASON, token))
-    return Message(said.text, (*said.blocks[:-1], row, said.blocks[-1]))
+    in_terminal = f"To review and approve this change in a terminal, run: netdiag approve {record.change.id}"
+    return Message(said.text, (*said.blocks[:-1], row, said.blocks[-1]), in_terminal)
 
 
 def _build_told_card(record: ChangeRecord, token: str, around: CardContext) -> Message:

@@ -1,0 +1,50 @@
+"""Builds the version of a message that is sent when Slack rejects its blocks. No I/O.
+
+Slack parses a message's `text` as markup, so the content is escaped and put into a code block.
+"""
+
+import re
+
+from bot.adapters.slack.views.blocks import Message, escape_markup
+from bot.blockkit import UPDATE_TEXT_MAX
+from bot.blockkit.plain_text import Part, read_text, render_plain_text
+
+EXPLANATION = "Slack rejected this message's formatting, so it is shown as plain text."
+TRUNCATED = "\n… (truncated)"
+FENCE = "```"
+_INCOMPLETE_MARKUP = re.compile(r"(&[a-z]*|<[^>]*)\Z")
+
+
+def build_text_only(message: Message) -> Message:
+    """The message without blocks. It begins with the notification text, and is short enough for an edit."""
+    content = [block for block in message.blocks if block["type"] != "actions"]
+    body = "\n".join(render_plain_text(content, _render_leaf))
+    body = re.sub("`(?=`)", "` ", body)  # three in a row would end the code block
+    before = f"{message.text}\n{FENCE}\n"
+    after = f"\n{FENCE}\n{EXPLANATION} {escape_markup(message.without_buttons)}".rstrip()
+    return Message(before + _truncate(body, UPDATE_TEXT_MAX - _count_bytes(before + after)) + after, ())
+
+
+def _render_leaf(leaf: Part) -> str:
+    """Mentions are kept, because some messages exist only to notify someone."""
+    match leaf["type"]:
+        case "user":
+            return f"<@{leaf['user_id']}>"
+        case "usergroup":
+            return f"<!subteam^{leaf['usergroup_id']}>"
+        case "channel":
+            return f"<#{leaf['channel_id']}>"
+        case _:
+            return escape_markup(read_text(leaf))
+
+
+def _truncate(text: str, limit: int) -> str:
+    """`limit` is in bytes, which is within Slack's limit however it counts characters."""
+    if _count_bytes(text) <= limit:
+        return text
+    kept = text.encode()[: max(limit - _count_bytes(TRUNCATED), 0)].decode(errors="ignore")
+    return _INCOMPLETE_MARKUP.sub("", kept) + TRUNCATED
+
+
+def _count_bytes(text: str) -> int:
+    return len(text.encode())
