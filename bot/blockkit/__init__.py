@@ -1,8 +1,8 @@
 """Checks messages, blocks and views against the rules of Slack's Block Kit, and names the place of each violation.
 
-The bot checks before it sends, and the local Slack checks before it accepts, so both follow the same rules. Violations
-have the form of Slack's `blocks.validate`: a JSON pointer, the failed constraint, and a sentence. The tables of what
-each block may contain are in `bot.blockkit.blocks`.
+The bot checks before it sends. The Slack simulator has separate rules, so that it can catch mistakes in these.
+Violations have the form of Slack's `blocks.validate`: a JSON pointer, the failed constraint, and a sentence. The tables
+of what each block may contain are in `bot.blockkit.blocks`.
 """
 
 import json
@@ -39,7 +39,8 @@ VIEW_BYTES = 250_000
 ATTACHMENTS_MAX = 100
 TABLES_MAX = 1
 
-_COUNTED = frozenset({"text", "alt_text", "title", "caption"})
+_COUNTED = frozenset({"text", "alt_text", "title", "caption", "url"})
+"""Slack does not document whether URLs count towards its limit, so they are counted to be safe."""
 
 
 def find_violations(value: Sequence[object] | Mapping[str, Any]) -> list[Violation]:
@@ -56,7 +57,7 @@ def find_violations(value: Sequence[object] | Mapping[str, Any]) -> list[Violati
 
 
 def text_length(value: object) -> int:
-    """Characters that count towards :data:`TEXT_BUDGET`: every text, title and alt text, at any depth."""
+    """Characters that count towards :data:`TEXT_BUDGET`: every text, title, alt text and URL, at any depth."""
     if isinstance(value, Mapping):
         return sum(
             len(part) if isinstance(part, str) and key in _COUNTED else text_length(part) for key, part in value.items()

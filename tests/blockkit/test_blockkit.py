@@ -186,6 +186,7 @@ def test_a_fault_is_written_as_blocks_validate_writes_it() -> None:
 
 def test_the_budget_counts_text_at_any_depth() -> None:
     assert text_length([section("abc"), rich({"type": "text", "text": "de"})]) == 5
+    assert text_length(rich({"type": "link", "url": "https://a.example", "text": "a"})) == 18
     assert find_violations([section("x" * 3000)] * (TEXT_BUDGET // 3000)) == []
 
 

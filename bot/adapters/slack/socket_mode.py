@@ -54,7 +54,8 @@ class SocketConnection:
         self.connections = int(message.get("num_connections") or 0)
         log.info("slack.hello", app=app_id, connections=self.connections)
         if self.connections > 1:
-            # Slack sends each payload to only one connection. The others may be a forgotten process or a stolen token.
+            # Slack sends each payload to only one connection. The others may be another bot, a stolen token, or this
+            # bot's own earlier connections: Slack keeps counting one whose close never reached it.
             log.warning("slack.shared", connections=self.connections)
         self.ready.set()
 

@@ -35,6 +35,11 @@ MEMBER: dict[str, Any] = {
 }
 
 
+def test_a_deactivated_account_is_recognized_without_the_guest_flags() -> None:
+    user = {"id": "U0BOB", "team_id": "T0TEAM", "name": "bob", "deleted": True, "is_bot": False}
+    assert find_user_problem(user, "T0TEAM", "U0BOB") == "is deactivated"
+
+
 def test_a_full_member_may_decide() -> None:
     assert find_user_problem(MEMBER, "T0TEAM", "U0BOB") == ""
 

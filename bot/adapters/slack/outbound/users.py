@@ -21,7 +21,7 @@ MUST_BE_FALSE: Mapping[str, str] = {
     "is_ultra_restricted": "is a single-channel guest",
     "is_bot": "is a bot",
 }
-"""Flags that users.info always returns, and what the user is when one is set. A missing flag means refusal."""
+"""Flags that users.info returns for an active account, and what each means when set. A missing flag means refusal."""
 MAY_BE_TRUE_OF_OTHERS: Mapping[str, str] = {
     "is_stranger": "belongs to another workspace",
     "is_workflow_bot": "is a workflow",
@@ -40,6 +40,8 @@ def find_user_problem(user: Mapping[str, Any], team: str, wanted: str, organisat
     """The reason why this user may not approve, or "". `team` is the organisation for an org-wide installation."""
     if user.get("id") != wanted:
         return _find_gap(user, wanted)
+    if user.get("deleted") is True:  # Slack omits most other fields of such an account
+        return MUST_BE_FALSE["deleted"]
     if team and team == organisation:
         if not is_colleague(user, organisation):
             return "belongs to another organisation"
