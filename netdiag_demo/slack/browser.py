@@ -33,7 +33,7 @@ def build_snapshot(desk: WorkspaceState, who: Person) -> Json:
         "me": who.id,
         "bot": {"id": app.user_id, "name": app.name, "description": desk.manifest.description},
         "slackbot": SLACKBOT,
-        "people": {one.id: json_shapes.person_json(one, world.team_id) for one in world.people.values()},
+        "people": {one.id: json_shapes.full_person_json(one, world.team_id) for one in world.people.values()},
         "groups": {
             one.id: {"handle": one.handle, "name": one.name, "users": list(one.users)}
             for one in world.usergroups.values()

@@ -15,6 +15,7 @@ from netdiag_demo.slack.model import (
 )
 
 COLOURS = ("7a5bc0", "2f7fc1", "a34b4b", "8a6d3b", "c2557a", "5566b8", "b3683a", "3a8f5c")
+DEACTIVATED_FIELDS = ("id", "team_id", "name", "deleted", "profile", "is_bot", "is_app_user", "updated")
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,7 +30,15 @@ class AppIdentity:
 
 
 def person_json(one: Person, team_id: str) -> Json:
-    """Return a `user` object."""
+    """Return a `user` object. That of a deactivated account has only a few of the fields."""
+    user = full_person_json(one, team_id)
+    if one.deleted:
+        return {name: user[name] for name in DEACTIVATED_FIELDS} | {"is_forgotten": False}
+    return user
+
+
+def full_person_json(one: Person, team_id: str) -> Json:
+    """Return a `user` object with every field, which the browser page needs for anyone's old messages."""
     return {
         "id": one.id,
         "team_id": team_id,

@@ -322,6 +322,11 @@ class LocalSlack:
         """Exceptions in the background tasks of the local Slack. Tests check that there are none."""
         return tuple(self.desk.keeper.failures)
 
+    @property
+    def invalid_payloads(self) -> tuple[str, ...]:
+        """Why blocks or views were rejected. An app's plain text fallback would hide these from a test."""
+        return tuple(f"{call.method}: {error}" for call in self.calls for error in call.reply.get("errors", ()))
+
     async def until(self, true: Callable[[], object], seconds: float = 60.0) -> None:
         """Wait until the condition is true. It may also depend on the app's state. Raises TimeoutError."""
         await self.desk.until(true, seconds)

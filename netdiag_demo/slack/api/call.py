@@ -7,9 +7,9 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
-from bot.blockkit import Violation, find_violations
 from netdiag_demo.slack.model import Conversation, ConversationKind, Json
 from netdiag_demo.slack.state import WorkspaceState
+from netdiag_demo.slack.validation import Problem, check_message_blocks
 
 SCOPE_FAMILIES: Mapping[ConversationKind, str] = {
     ConversationKind.PUBLIC: "channels",
@@ -123,7 +123,7 @@ SIZE_CODES = frozenset({"msg_blocks_too_long", "view_too_large"})
 """Codes of Block Kit violations that Slack returns as the error of the call itself."""
 
 
-def raise_violations(found: Sequence[Violation], error: str, too_long: str | None = None) -> None:
+def raise_violations(found: Sequence[Problem], error: str, too_long: str | None = None) -> None:
     """Raise Refused if there are Block Kit violations: with a size code if one applies, otherwise with `error`.
 
     `too_long` replaces the size code in methods that have a code of their own for it.
@@ -146,7 +146,7 @@ def read_blocks(call: ApiCall, too_long: str | None = None) -> list[Json] | None
         return None
     if not isinstance(blocks, list):
         raise ApiError("invalid_blocks_format")
-    raise_violations(find_violations(blocks), "invalid_blocks", too_long)
+    raise_violations(check_message_blocks(blocks), "invalid_blocks", too_long)
     return blocks
 
 

@@ -3,7 +3,6 @@
 from dataclasses import replace
 from typing import Any
 
-from bot.blockkit import TEXT_MAX, UPDATE_TEXT_MAX, find_violations
 from netdiag_demo.slack import blocks as block_kit
 from netdiag_demo.slack.api.call import (
     ApiCall,
@@ -17,6 +16,12 @@ from netdiag_demo.slack.api.call import (
 from netdiag_demo.slack.json_shapes import message_json
 from netdiag_demo.slack.model import Conversation, ConversationKind, Json, StoredMessage
 from netdiag_demo.slack.state import WorkspaceState
+from netdiag_demo.slack.validation import check_attachments
+
+TEXT_MAX = 40_000
+"""Slack truncates a longer `text` in a new message."""
+UPDATE_TEXT_MAX = 4_000
+"""chat.update rejects a longer `text`."""
 
 
 def _read_metadata(call: ApiCall) -> Json | None:
@@ -36,7 +41,7 @@ def _read_attachments(call: ApiCall) -> list[Json] | None:
         return None
     if isinstance(attachments, list) and len(attachments) > 100:  # noqa: PLR2004 - Slack's limit
         raise ApiError("too_many_attachments")
-    raise_violations(find_violations({"text": "-", "attachments": attachments}), "invalid_blocks")
+    raise_violations(check_attachments(attachments), "invalid_blocks")
     return list(attachments)
 
 

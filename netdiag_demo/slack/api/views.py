@@ -2,13 +2,13 @@
 
 from typing import Any
 
-from bot.blockkit import find_violations
 from netdiag_demo.slack import blocks as block_kit
 from netdiag_demo.slack import json_shapes
 from netdiag_demo.slack.api.call import ApiCall, ApiError, ApiMethod, raise_violations
 from netdiag_demo.slack.model import VIEWS_IN_STACK, Json, View
 from netdiag_demo.slack.state import WorkspaceState
 from netdiag_demo.slack.tickets import TriggerId
+from netdiag_demo.slack.validation import check_view
 
 
 def validate_view(desk: WorkspaceState, view: Any, kinds: tuple[str, ...]) -> Json:
@@ -18,7 +18,7 @@ def validate_view(desk: WorkspaceState, view: Any, kinds: tuple[str, ...]) -> Js
     if view.get("type") not in kinds:
         said = f"[ERROR] must be one of: {', '.join(kinds)} [json-pointer:/view/type]"
         raise ApiError("invalid_arguments", response_metadata={"messages": [said]})
-    raise_violations(find_violations(view), "invalid_arguments")
+    raise_violations(check_view(view), "invalid_arguments")
     return {**view, "blocks": list(block_kit.normalize_blocks(view["blocks"], desk.mint.short))}
 
 

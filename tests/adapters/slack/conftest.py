@@ -19,3 +19,4 @@ async def bot() -> AsyncIterator[Bot]:
         yield running
         await running.end()
         assert slack.failures == ()
+        assert slack.invalid_payloads == ()

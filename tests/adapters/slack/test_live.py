@@ -164,6 +164,7 @@ async def slack() -> AsyncIterator[LocalSlack]:
     async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as local:
         yield local
         assert local.failures == ()
+        assert local.invalid_payloads == ()
 
 
 @pytest.fixture

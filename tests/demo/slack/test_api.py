@@ -136,7 +136,8 @@ async def test_what_slack_refuses_is_refused_with_its_code(slack, client, method
 async def test_a_refusal_of_blocks_names_the_place(client) -> None:
     with pytest.raises(SlackApiError) as refused:
         await client.chat_postMessage(channel="C0NETOPS", text="x", blocks=section(LONG))
-    assert any("/0/text" in said for said in refused.value.response["response_metadata"]["messages"])
+    [message] = refused.value.response["response_metadata"]["messages"]
+    assert message.endswith("3000 characters [json-pointer:/0]")
 
 
 async def test_blocks_that_are_not_given_to_an_update_stay(slack, client, button) -> None:
