@@ -187,6 +187,26 @@ def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: De
     assert again.returncode == 0, again.stdout + again.stderr
 
 
+def test_an_approver_fixes_the_host_from_the_direct_message(page: Page, demo: Demo, shots: Path | None) -> None:
+    act_as(page, "Alice Moreau")
+    await_clients(demo, failing=True)
+    ask(page, "/netdiag node-3 listen-queue")
+    expect(page.get_by_role("log", name="Messages in")).to_contain_text("bob or carol", timeout=SLOW)
+
+    act_as(page, "Bob Okafor")
+    page.get_by_role("link", name=re.compile("^netdiag(,|$)")).click()
+    page.get_by_role("tab", name="Messages").click()
+    card = page.get_by_role("main").locator("[data-ts]").last
+    expect(card).to_contain_text("alice is asking you or carol", timeout=SLOW)
+    expect(card).to_contain_text("service nginx restart")
+    see_on_phone(page, shots, "dm-approval", card.get_by_role("heading"), card.get_by_role("button", name="Deny"))
+    press(page, card, "Approve")
+    expect(card).to_contain_text("verified", timeout=SLOW)
+    expect(card.get_by_role("button", name="Approve")).to_have_count(0)
+    see_on_phone(page, shots, "dm-result", card)
+    assert demo.somaxconn() == 4096
+
+
 STALL = """
 import os, signal, socket, time
 server = int(open("/run/api.pid").read())

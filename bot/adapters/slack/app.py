@@ -50,6 +50,10 @@ from bot.engine.ports.store import FleetHistory, Journal, JournalDown
 log = structlog.get_logger()
 SLOW_KINDS = frozenset({"run", "watch", "interrupted", "wish", "targets"})
 """Kinds of jobs in the slow lane of the inbox, so that clicks never wait behind them."""
+OTHER_CONNECTIONS = (
+    "Slack counted {} connections at the last reconnect. The others are stale or belong to another process, and Slack"
+    " may send requests to them"
+)
 
 
 async def _no_head() -> ChainHead | None:
@@ -122,8 +126,10 @@ class SlackFront:
         turns = Turns(journal, bot, lambda: self._inbox.list_peers())  # noqa: PLW0108 - the inbox is created last
         self._cards = ChangeCards(api, journal, clock, mutated=self._anchor.want, card_places=places, turns=turns)
         self._cards.verdicts.history = parts.history
-        refresh = self._cards.refresh
-        self._notices = ApproverNotices(api, journal, clock, notices, refresh, turns=turns) if notices else None
+        self._notices: ApproverNotices | None = None
+        if notices:
+            self._notices = ApproverNotices(api, journal, clock, notices, self._cards.refresh, turns=turns)
+            self._notices.complete_context = self._cards.complete_context
         self._cards.context = self._notices  # the two call each other
         self._runs = DiagnosisCommands(api, desk, journal, self._cards, name=name, pages=self._tuning.pages)
         self._clicks = ClickHandler(api, desk, journal, directory, self._cards, clock)
@@ -325,7 +331,7 @@ class SlackFront:
     async def _status_lines(self) -> Sequence[tuple[str, str]]:
         trouble = await self.find_trouble()
         sockets = self._socket.connections if self._socket is not None else 0
-        shared = f"; {sockets} connections, so another process may use this app" if sockets > 1 else ""
+        shared = f"; {OTHER_CONNECTIONS.format(sockets)}" if sockets > 1 else ""
         waiting = self._inbox.waiting - 1  # not counting this request
         own = (
             ("Slack", trouble or f"connected to {self._api.me.url or self._api.me.team}{shared}"),

@@ -57,6 +57,22 @@ class CardReceipt:
 
 
 @dataclass(frozen=True, slots=True)
+class CardCopy:
+    """A DM that shows the card of `change` to the approver `user`. It is stored under the message's location."""
+
+    change: str
+    user: str
+
+    @classmethod
+    async def at(cls, journal: Journal, channel: str, ts: str) -> Self | None:
+        value = await journal.recall(value_kinds.SLACK_CARD_COPY, f"{channel}:{ts}")
+        return cls(**value) if value is not None else None
+
+    async def keep(self, journal: Journal, channel: str, ts: str) -> None:
+        await journal.replace(value_kinds.SLACK_CARD_COPY, f"{channel}:{ts}", asdict(self))
+
+
+@dataclass(frozen=True, slots=True)
 class ParentMessage:
     """The message of a run, with everything that is needed to update it later.
 

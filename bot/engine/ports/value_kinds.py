@@ -55,6 +55,7 @@ HEALTH = _permanent("health", "{at}", "written to test that the store is writabl
 POLICY = _permanent("policy", "a version", "the last access policy, and the versions whose text is in the log")
 POSTS = _permanent("posts", "{key: time}", "a channel's or approver's messages of the last hour")
 RUNNING = _permanent("running", "RunningBot", "the last bot's configuration, for `netdiag doctor --running`")
+SLACK_CARD_COPY = _permanent("slack-card-copy", "CardCopy", "a DM that shows a card, so that its buttons work")
 SLACK_FOLLOWED = _permanent("slack-followed", "{serial, again, halted} or {open}", "where the loops resume")
 SLACK_HALT = _permanent("slack-halt", "ToldChannels", "the channels that were notified of the kill switch")
 SLACK_INBOX_OPEN = _permanent("slack-inbox-open", "OpenJobs", "each bot's unfinished jobs")

@@ -26,7 +26,8 @@ def scene(*names: str, **fields: object) -> NoticeScene:
 
 
 def read(message: Message) -> str:
-    parts = [part for line in message.blocks[0]["elements"] for part in line["elements"]]
+    lines = [line for block in message.blocks if block["type"] == "rich_text" for line in block["elements"]]
+    parts = [part for line in lines for part in line["elements"]]
     return "".join(part.get("text") or part["fallback"] for part in parts)
 
 

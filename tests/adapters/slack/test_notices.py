@@ -18,7 +18,7 @@ from netdiag_demo.slack.manifest import load_manifest
 from netdiag_demo.slack.model import UserGroup
 from tests import phrases
 from tests.adapters.slack.fake_slack import FakeDesk
-from tests.adapters.slack.test_live import CATALOG, MANIFEST, Bot, actions, asked, denied, quick_queue
+from tests.adapters.slack.test_live import CATALOG, MANIFEST, OPEN, Bot, actions, asked, denied, quick_queue
 from tests.engine.change.test_notices import Files
 from tests.fakes.approval import POLICY
 from tests.fakes.clock import FakeClock
@@ -71,7 +71,7 @@ async def test_approvers_are_asked_and_reminded_until_somebody_takes_care_and_th
         assert "approval from bob or carol" in said(card), "who gets a direct message is not mentioned besides"
         await says(bot, "bob", "alice requested a fix. node-3: ")
         [first] = direct(bot, "bob")
-        assert actions(first) == ["change.open", "change.take"]
+        assert actions(first) == [*OPEN, "change.open", "change.take"]
         link = first.blocks[-1]["elements"][0]["url"]
         permalink = await bot.front._api.client.chat_getPermalink(channel=card.channel, message_ts=card.ts)
         assert link == permalink["permalink"]

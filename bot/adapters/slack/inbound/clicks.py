@@ -1,7 +1,8 @@
 """Carries out clicks on Approve, Deny and Revert after checking where they come from.
 
 A click is not trusted. Its token identifies the change, and everything else about the change comes from the store. The
-channel and message that the click names must be those stored when the card was posted.
+channel and message that the click names must be those stored when the card, or its copy in an approver's
+DM, was posted.
 """
 
 import asyncio
@@ -17,7 +18,7 @@ from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, excuse_delay, send_answer
 from bot.adapters.slack.outbound.users import SlackDirectory, find_channel_problem
-from bot.adapters.slack.receipts import CardReceipt, RunThread, find_change_by_token
+from bot.adapters.slack.receipts import CardCopy, CardReceipt, RunThread, find_change_by_token
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.approver_notice import REMIND, join_names
 from bot.adapters.slack.views.blocks import MACHINE_ACTORS, Message, actions_block, build_button
@@ -150,7 +151,8 @@ class ClickHandler:
         try:
             change = await find_change_by_token(self.journal, click.token) if click.token else None
             card = await self.follower.find_card(change) if change else None
-            if wrong := find_origin_problem(click, card, self.api.me.team, self.app):
+            clicked = await self._find_clicked(click, change, card) if change and card else None
+            if wrong := find_origin_problem(click, clicked, self.api.me.team, self.app):
                 await self._reject_click(click, change, wrong)
                 return
             wrong, standing = await asyncio.gather(
@@ -172,11 +174,21 @@ class ClickHandler:
         finally:
             self.follower.wake.set()
 
+    async def _find_clicked(self, click: Click, change: str, card: CardReceipt) -> CardReceipt:
+        """The copy of the card in this user's DM if the click is on it, and otherwise the card itself."""
+        if click.channel == card.channel and click.ts == card.ts:
+            return card
+        if await self.follower.find_copy(change, click.channel, click.ts) == CardCopy(change, click.user):
+            return CardReceipt(card.token, click.channel, click.ts)
+        return card
+
     async def _carry_out(self, click: Click, change: str, card: CardReceipt, standing: Standing) -> None:
         if click.action == REVERT:
             proposed = await self.desk.revert(change, standing)
             if await RunThread.of(self.journal, proposed.run) is None and proposed.run:
                 await RunThread(card.channel, card.thread, click.user, click.respond).keep(self.journal, proposed.run)
+            if click.channel != card.channel:
+                await self._answer_user(click, "Rollback requested.", "Its approval card is in the thread.")
             return
         if click.action == APPROVE:
             decision = await self.desk.approve(change, standing, click.reason)

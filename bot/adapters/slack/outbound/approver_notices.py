@@ -1,12 +1,12 @@
 """Notifies approvers of a pending change: users by DM, user groups on the card, and otherwise in the thread.
 
 The engine decides who is notified; this module delivers. Each DM is claimed in the store before it is sent, and is not
-resent after a lost reply, because the bot cannot search DMs. The messages are edited once no action is needed.
+resent after a lost reply, because the bot cannot search DMs. A DM shows the change's card, and is edited with it.
 """
 
 import asyncio
-from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import Any
 
@@ -19,10 +19,11 @@ from bot.adapters.slack.outbound.polling import poll
 from bot.adapters.slack.outbound.posts import message_fingerprint
 from bot.adapters.slack.outbound.turns import Turns
 from bot.adapters.slack.outbound.verdicts import PERMANENT_ERRORS
-from bot.adapters.slack.receipts import CardReceipt
+from bot.adapters.slack.receipts import CardCopy, CardReceipt
 from bot.adapters.slack.views.approver_notice import NoticeScene, build_direct_notice, build_thread_notice, link_to_card
 from bot.adapters.slack.views.blocks import Message
 from bot.adapters.slack.views.card_context import CardContext
+from bot.adapters.slack.views.change_card import build_change_card
 from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.approvers import Approver
 from bot.core.change.notices import Notice, NoticeState, NoticeStep, is_taken, is_waiting, list_alike, list_asked
@@ -45,11 +46,19 @@ UNREACHABLE = frozenset(
     {NO_MESSAGES, "channel_not_found", "user_not_found", "cannot_dm_bot", "is_inactive", "restricted_action"}
 )
 """Error codes that mean a user cannot receive DMs. They are mentioned in the thread instead."""
+CompleteContext = Callable[[ChangeRecord, CardContext], Awaitable[CardContext]]
+
+
+async def _keep_context(_record: ChangeRecord, around: CardContext) -> CardContext:
+    return around
 
 
 @dataclass
 class ApproverNotices:
-    """Delivers the notices that `service` decides on. `refresh` is called with a change whose card is out of date."""
+    """Delivers the notices that `service` decides on.
+
+    `refresh` is called with a change whose card is out of date. `complete_context` adds a change's outcome to its card.
+    """
 
     api: SlackApi
     journal: Journal
@@ -64,19 +73,28 @@ class ApproverNotices:
     _states: dict[str, NoticeState] = field(default_factory=dict)
     _left: dict[str, frozenset[str]] = field(default_factory=dict)
     """For each decided change, the similar changes that were pending at that time. Later ones notify separately."""
+    complete_context: CompleteContext = _keep_context
 
     async def __call__(self, record: ChangeRecord) -> CardContext:
         """The context of a change's card. On the first post, this also decides who is mentioned on it."""
-        now, halt, change = self.clock.now(), await read_halt(self.journal), record.change.id
-        waits = is_waiting(record, now)
+        change = record.change.id
+        waits = is_waiting(record, self.clock.now())
         # a rollback or a late outcome reopens messages that were final
         self._redrawn.add(change)
         if change not in self._open and (waits or await self.journal.recall(value_kinds.NOTICES, change)):
             await self._follow(self._open | {change})
+        self.wake.set()  # the copies in DMs follow the card
         if not waits:
-            return CardContext(now, halted=halt.reason, switch=halt.switch)
+            return await self._build_context(record, NoticeState())
         card = await CardReceipt.of(self.journal, change)
         state = await self.service.advance(record, on_card=card is None or not card.ts)
+        return await self._build_context(record, state)
+
+    async def _build_context(self, record: ChangeRecord, state: NoticeState) -> CardContext:
+        now = self.clock.now()
+        halt = await read_halt(self.journal)
+        if not is_waiting(record, now):
+            return CardContext(now, halted=halt.reason, switch=halt.switch)
         asked = tuple(Approver(one.name, _pick_mention(one)) for one in list_asked(record, state))
         taken = state.taken_by if is_taken(record, state) else ""
         asked = asked or self.service.list_approvers(record)
@@ -131,6 +149,7 @@ class ApproverNotices:
         if not waits:
             alike &= self._left.setdefault(record.change.id, alike)
         status = await read_change_status(self.journal, record, self.clock.now())
+        around = await self.complete_context(record, await self._build_context(record, state))
         notice = NoticeScene(
             record,
             state,
@@ -142,6 +161,7 @@ class ApproverNotices:
             taken_by=self.service.name(state.taken_by),
             alike=len(alike),
             status="" if status.phase in ACTIVE else status.label,
+            card=build_change_card(record, card.token, replace(around, named_above=False)),
         )
         settled = True
         calls = [one for one in state.notices if not one.quiet and one.slack]
@@ -165,6 +185,8 @@ class ApproverNotices:
                 continue
             kept = await self._put(key, one.slack, "", message)
             settled &= _is_settled(kept)
+            if kept.get("ts") and not await CardCopy.at(self.journal, kept["channel"], kept["ts"]):
+                await CardCopy(change, one.slack).keep(self.journal, kept["channel"], kept["ts"])
             if kept.get("refused"):
                 left.append(one)
         if left:

@@ -17,7 +17,7 @@ from bot.adapters.slack.outbound.polling import poll
 from bot.adapters.slack.outbound.posts import KeyedMessages, edit_if_changed, message_fingerprint, post_or_find
 from bot.adapters.slack.outbound.turns import Turns
 from bot.adapters.slack.outbound.verdicts import PERMANENT_ERRORS, VerdictMessages
-from bot.adapters.slack.receipts import CardReceipt, RunThread
+from bot.adapters.slack.receipts import CardCopy, CardReceipt, RunThread
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.approver_notice import link_to_card
 from bot.adapters.slack.views.blocks import (
@@ -119,6 +119,10 @@ class ChangeCards:
         else:
             halt = await read_halt(self.journal)
             around = CardContext(self.clock.now(), halted=halt.reason, switch=halt.switch)
+        return await self.complete_context(record, around)
+
+    async def complete_context(self, record: ChangeRecord, around: CardContext) -> CardContext:
+        """Add what the store knows about the change's outcome and about related changes."""
         around = replace(around, related=await read_related(self.journal, [record]))
         if record.replaced_by:
             newer = await CardReceipt.of(self.journal, record.replaced_by)
@@ -190,6 +194,13 @@ class ChangeCards:
             return card
         async with self.turns.take(f"card:{change}"):
             return await CardReceipt.of(self.journal, change)
+
+    async def find_copy(self, change: str, channel: str, ts: str) -> CardCopy | None:
+        """The copy of a card at this location. Like :meth:`find_card`, this waits for a DM that is being sent."""
+        if copy := await CardCopy.at(self.journal, channel, ts):
+            return copy
+        async with self.turns.take(f"notices:{change}"):
+            return await CardCopy.at(self.journal, channel, ts)
 
     async def answer_click(self, record: ChangeRecord, card: CardReceipt) -> None:
         """Show a stored decision on the card immediately. The next poll completes it, or retries if this fails."""

@@ -29,6 +29,7 @@ from bot.core.timestamps import parse_timestamp
 
 TAKE, REMIND, OPEN = "change.take", "change.remind", "change.open"
 NOTICE_ACTIONS = frozenset({TAKE, REMIND})
+NO_CARD = Message("", ())
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +48,8 @@ class NoticeScene:
     alike: int = 0
     """The number of other hosts that need the same fix. Approvers are not notified for each of them."""
     status: str = ""
+    card: Message = NO_CARD
+    """The change's card, which a DM shows instead of a summary."""
 
 
 def link_to_card(workspace: str, card: CardReceipt) -> str:
@@ -61,15 +64,22 @@ def build_permalink(workspace: str, channel: str, ts: str, thread: str = "") -> 
 
 
 def build_direct_notice(scene: NoticeScene, notice: Notice) -> Message:
-    link = [_link_button(scene)] if scene.link else []
-    head = _HEADS[notice.step](scene, notice)
-    return _build_rest(scene, notice.name, link) or _build_message(
-        head,
-        _name_harm(scene.record),
-        [*_describe_risk(scene.record), *_describe_deadline(scene, notice)],
-        [*link, take_button(scene.record.change.host, scene.token)],
-        _shorten_head(scene, notice),
-    )
+    """The DM to one approver: why they are notified, the card, and a link to its thread."""
+    buttons = [_link_button(scene)] if scene.link else []
+    if summary := _build_rest(scene, notice.name):
+        lines = []
+        content = scene.card.blocks or summary.blocks
+    else:
+        head = _HEADS[notice.step](scene, notice)
+        summary = _build_message(head, _name_harm(scene.record), brief=_shorten_head(scene, notice))
+        lines = [text_line(text_run(head), *_describe_deadline(scene, notice))]
+        content = scene.card.blocks or (rich_text_block(text_line(_name_harm(scene.record))),)
+        buttons.append(take_button(scene.record.change.host, scene.token))
+    if alike := _describe_alike(scene):
+        lines.append(text_line(alike))
+    above = [rich_text_block(*lines)] if lines else []
+    below = [actions_block(*buttons)] if buttons else []
+    return Message(summary.text, (*above, *content, *below), scene.card.without_buttons)
 
 
 def build_thread_notice(scene: NoticeScene, notices: Sequence[Notice]) -> Message:
@@ -82,12 +92,12 @@ def build_thread_notice(scene: NoticeScene, notices: Sequence[Notice]) -> Messag
         *called,
     ]
     head = f"{_name_kind(scene.record).capitalize()} needs your approval."
-    return _build_rest(scene, "", []) or _build_message(
+    return _build_rest(scene, "") or _build_message(
         head, _name_harm(scene.record), body, [take_button(scene.record.change.host, scene.token)]
     )
 
 
-def _build_rest(notice: NoticeScene, reader: str, buttons: Sequence[Element]) -> Message | None:
+def _build_rest(notice: NoticeScene, reader: str) -> Message | None:
     """The notice when the reader has nothing to do. None while a decision is needed."""
     record, host = notice.record, notice.record.change.host
     if not is_waiting(record, notice.now):
@@ -98,12 +108,10 @@ def _build_rest(notice: NoticeScene, reader: str, buttons: Sequence[Element]) ->
         return _build_message(
             shorten_heading(f"{_name_kind(record, 'the').capitalize()} on {host} is on hold.", host),
             f"All changes are stopped: {notice.halted}.",
-            (),
-            buttons,
         )
     if is_taken(record, notice.state):
         who = "You are" if notice.taken_by == reader else f"{notice.taken_by or 'Someone'} is"
-        return _build_message(f"{who} on it.", _name_harm(record), (), buttons)
+        return _build_message(f"{who} on it.", _name_harm(record))
     return None
 
 
@@ -221,13 +229,14 @@ def _describe_alike(notice: NoticeScene) -> str:
 
 
 def _describe_deadline(view: NoticeScene, notice: Notice) -> list[Element]:
-    if notice.step is NoticeStep.REMIND:
-        others = _name_asked(view, notice)
-        nobody = f"neither {' nor '.join(others)} approves"
-        if _needs_all(view, notice):
-            nobody = f"{join_names(others, 'and')} do not {'both ' if len(others) == 2 else ''}approve"  # noqa: PLR2004 - "both" means two
-        return [text_run(f"If {nobody} by "), deadline_element(view.record), text_run(", the request expires.")]
-    return [text_run("Expires at "), deadline_element(view.record), text_run(f". {_describe_alike(view)}".rstrip())]
+    """Only a reminder repeats the deadline, which is also on the card."""
+    if notice.step is not NoticeStep.REMIND:
+        return []
+    others = _name_asked(view, notice)
+    nobody = f"neither {' nor '.join(others)} approves"
+    if _needs_all(view, notice):
+        nobody = f"{join_names(others, 'and')} do not {'both ' if len(others) == 2 else ''}approve"  # noqa: PLR2004 - "both" means two
+    return [text_run(f" If {nobody} by "), deadline_element(view.record), text_run(", the request expires.")]
 
 
 def mention_element(name: str, slack: str) -> Element:
@@ -252,7 +261,7 @@ def take_button(what: str, token: str) -> Element:
 
 def _link_button(notice: NoticeScene) -> Element:
     host = notice.record.change.host
-    return build_button(OPEN, "View request", meaning=f"View the request for the fix on {host}") | {"url": notice.link}
+    return build_button(OPEN, "View thread", meaning=f"View the thread of the change on {host}") | {"url": notice.link}
 
 
 def _build_message(
