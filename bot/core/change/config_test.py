@@ -29,5 +29,8 @@ FIND_SERVER = read_script(
 )
 """sh: defines `find_server` and `prepare_config_test`. It needs `SERVICE_FUNCTIONS`."""
 
-TEST_CONFIG = FIND_SERVER + read_script(__name__, "config_test.step.sh", MAX_TEST_SECONDS=60)
+TIME_LIMIT = read_script(__name__, "time_limit.sh")
+"""sh: defines `exec_with_limit`."""
+
+TEST_CONFIG = FIND_SERVER + TIME_LIMIT + read_script(__name__, "config_test.step.sh", MAX_TEST_SECONDS=60)
 """sh: tests the configuration of service $1. It needs `SERVICE_FUNCTIONS`."""

@@ -20,7 +20,7 @@ Why some things are done as they are:
   functions leave their results in variables, in capitals, and not on a pipe.
 """
 
-from bot.core.change.config_test import TEST_CONFIG, TEST_CONFIG_COMMAND
+from bot.core.change.config_test import TEST_CONFIG, TEST_CONFIG_COMMAND, TIME_LIMIT
 from bot.core.change.pid_files import MAIN_PROCESS_COMMAND, SERVICE_FUNCTIONS
 from bot.core.change.traffic import TRAFFIC_COMMAND, WATCH_TRAFFIC
 from bot.core.runbooks.host_programs import RUN_SCRIPT, SCRIPT_COMMAND
@@ -36,4 +36,5 @@ FUNCTIONS = read_script(
     TRAFFIC_COMMAND=TRAFFIC_COMMAND,
     WATCH_TRAFFIC=WATCH_TRAFFIC,
 ) + read_script(__name__, "host_queue.sh")
+FUNCTIONS += TIME_LIMIT
 FUNCTIONS += read_script(__name__, "host_scripts.sh", SCRIPT_COMMAND=SCRIPT_COMMAND, RUN_SCRIPT=RUN_SCRIPT)

@@ -251,7 +251,7 @@ launch() {
     "$TRAFFIC_COMMAND") set -- "$SH" -c "$WATCH_TRAFFIC" sh "$2" "$E/traffic" ;;
   esac
   [ -z "$entered" ] || set -- nsenter -n/proc/self/fd/7 "$@"
-  permitted "$@" && exec timeout -s KILL "$seconds" "$@"
+  permitted "$@" && exec_with_limit "$seconds" "$@"
 }
 
 # look ARGV...: run a read-only command. Sets FLAT (stdout), ERRORS (stderr) and STATUS (the exit status, or empty if

@@ -1,11 +1,13 @@
 # Connects the change library with declared scripts.
+# shellcheck disable=SC2034 # read by exec_with_limit: NEW_SESSION
 
 # launch_script SECONDS WORD...: replace this subshell. The new session lets a time limit kill everything that the script
 # has started, and keeps this process as the group that a waiting rollback interrupts.
 launch_script() {
   seconds=$1
   shift
-  exec setsid timeout -s KILL "$seconds" "$SH" -c "$RUN_SCRIPT" sh "$LEDGER" "$ID" "$REVERTS" "$RANK" "$@"
+  NEW_SESSION=setsid
+  exec_with_limit "$seconds" "$SH" -c "$RUN_SCRIPT" sh "$LEDGER" "$ID" "$REVERTS" "$RANK" "$@"
 }
 
 # tell_script_output: add the end of each output to the answer. It is in the ledger, so it survives a lost response.

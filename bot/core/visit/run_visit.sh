@@ -20,6 +20,12 @@ run_with_watchdog() { # seconds, script
   { kill -TERM "$watchdog"; [ -z "$own" ] || kill -KILL "-$child"; } 2>/dev/null
   return "$ended"
 }
+run_with_timeout() { # seconds, script
+  timeout -s KILL "$1" sh -c "$2" & child=$!
+  wait "$child"
+  # The timeout of uutils exits with 124 after KILL, and leaves the rest of its process group running.
+  [ $? != 124 ] || kill -KILL "-$child"
+}
 timeout_looks_like_gnu() { # guesses from the files, which saves starting timeout(1) to ask it
   # Only dash and bash are known to take their tools from PATH. The shell of busybox prefers its own.
   [ /proc/self/exe -ef /bin/dash ] || [ /proc/self/exe -ef /bin/bash ] || return
@@ -56,7 +62,7 @@ run_batch() { # seconds, bytes, steps
         unset $sent sent lib steps
         eval "$program"
         echo end >&6'
-      if [ -n "$timeout_command" ]; then exec timeout -s KILL "$1" sh -c "$2"; else run_with_watchdog "$1" "$2"; fi
+      if [ -n "$timeout_command" ]; then run_with_timeout "$1" "$2"; else run_with_watchdog "$1" "$2"; fi
     } | { # One more byte shows that the output was truncated. Without head, read would wait for a newline.
       head -c "$2" >&3
       line=; head -c 1 | if IFS= read -r line || [ -n "$line" ]; then echo over >&4; fi
