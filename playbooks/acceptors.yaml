@@ -13,6 +13,7 @@ probes: [acceptors, listen_queues]
 findings:
   - id: acceptor-blocked
     title: Process is blocked in the kernel
+    keywords: [D state, uninterruptible sleep]
     each: acceptors.acceptors
     as: a
     let:
@@ -36,6 +37,9 @@ findings:
       send_q: q.send_q
       acceptor: a.process + "[" + string(a.pid) + "]"
       namespace: q.netns_label
+    inspect:
+      - run: "ps -L -p {a.pid} -o tid,stat,wchan:30,comm"
+      - {run: "ss -ltn sport = :{q.port}", netns: q.netns}
     say: >-
       {a.process}[{a.pid}] is not accepting connections on {q.local} in {q.netns_label}: {a.blocked} of {a.threads}
       threads are blocked in {a.blocked_in == "" ? "the kernel" : a.blocked_in}
@@ -84,6 +88,7 @@ findings:
 
   - id: acceptor-stopped
     title: Process is stopped
+    keywords: [SIGSTOP, stopped process]
     each: acceptors.acceptors
     as: a
     let:
@@ -106,6 +111,9 @@ findings:
       send_q: q.send_q
       acceptor: a.process + "[" + string(a.pid) + "]"
       namespace: q.netns_label
+    inspect:
+      - run: "ps -p {a.pid} -o pid,stat,comm"
+      - {run: "ss -ltn sport = :{q.port}", netns: q.netns}
     say: "{a.process}[{a.pid}], which listens on {q.local} in {q.netns_label}, is stopped"
     because: >-
       The process is not running. It received SIGSTOP or SIGTSTP, a debugger has paused it, or its cgroup is frozen, as
@@ -144,6 +152,7 @@ findings:
 
   - id: acceptor-out-of-descriptors
     title: Process is out of file descriptors
+    keywords: [EMFILE, too many open files, ulimit, nofile]
     each: acceptors.acceptors
     as: a
     let:
@@ -165,6 +174,9 @@ findings:
       acceptor: a.process + "[" + string(a.pid) + "]"
       namespace: q.netns_label
       unit: q.unit
+    inspect:
+      - run: "ls /proc/{a.pid}/fd | wc -l"
+      - run: "prlimit --pid {a.pid} --nofile"
     say: >-
       {a.process}[{a.pid}] cannot accept connections on {q.local} in {q.netns_label}: {a.descriptors} of {a.fd_limit}
       file descriptors are in use
@@ -211,6 +223,7 @@ findings:
 
   - id: acceptor-throttled
     title: Process is CPU-throttled
+    keywords: [throttling, CFS, CPU limit, CPU quota]
     each: acceptors.acceptors
     as: a
     let:
@@ -235,6 +248,9 @@ findings:
       namespace: q.netns_label
       container: q.container
       pod: q.pod
+    inspect:
+      - run: 'grep throttled /sys/fs/cgroup"$(sed -n ''s/^0:://p'' /proc/{a.pid}/cgroup)"/cpu.stat'
+      - {run: "ss -ltn sport = :{q.port}", netns: q.netns}
     say: >-
       {a.process}[{a.pid}] is falling behind on {q.local} in {q.netns_label}: it was CPU-throttled {a.throttled} times
       in half a second
@@ -275,6 +291,7 @@ findings:
 
   - id: accept-queues-uneven
     title: One SO_REUSEPORT queue is full
+    keywords: [SO_REUSEPORT, reuseport]
     each: listen_queues.listeners
     as: q
     let:
@@ -297,6 +314,8 @@ findings:
       send_q: q.send_q
       waiting: alike.map(o, o.recv_q).take(16)
       namespace: q.netns_label
+    inspect:
+      - {run: "ss -ltnp sport = :{q.port}", netns: q.netns}
     say: >-
       {q.local} in {q.netns_label} has {alike.size()} accept queues, and {full} of them {full == 1 ? "is" : "are"} full
     because: >-

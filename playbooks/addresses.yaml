@@ -6,6 +6,7 @@ probes: [addresses, keepalived, identity]
 findings:
   - id: duplicate-address
     title: Duplicate IPv4 address
+    keywords: [IP conflict, ARP conflict, duplicate IP]
     each: addresses.uplink
     as: a
     across: [addresses, identity]
@@ -39,6 +40,8 @@ findings:
       network: a.network
       gateway: addresses.gateway
       gateway_mac: addresses.gateway_mac
+    inspect:
+      - run: "arping -D -c 3 -I {a.interface} {a.address}"
     say: "{a.address} ({a.interface}) is also configured on {holders}{same_network ? '' : ', which may be on the same network'}"
     because: >-
       {same_network ? "Two" : "If both hosts are on one network, which is not proven, two"} machines are answering ARP
@@ -72,6 +75,7 @@ findings:
 
   - id: duplicate-mac
     title: Duplicate MAC address
+    keywords: [MAC conflict, cloned VM]
     across: [addresses, identity]
     match: '[addresses.mac]'
     let:
@@ -91,6 +95,8 @@ findings:
       also_on: twins
       gateway: addresses.gateway
       gateway_mac: addresses.gateway_mac
+    inspect:
+      - run: "ip -br link"
     say: "the uplink's MAC address {addresses.mac} is also on {twins}, behind the same gateway {addresses.gateway}"
     because: >-
       A switch sends frames to the port where it last saw their MAC address, so each host loses its traffic whenever the
@@ -114,6 +120,7 @@ findings:
 
   - id: ipv6-duplicate-address
     title: Duplicate IPv6 address
+    keywords: [DAD, dadfailed]
     each: 'addresses.ipv6 ? addresses.failed : not_applicable("this host has no IPv6")'
     as: f
     when: 'true'
@@ -124,6 +131,8 @@ findings:
       address: f.address
     evidence:
       namespace: f.netns_label
+    inspect:
+      - {run: "ip -6 address show dev {f.interface} dadfailed", netns: f.netns}
     say: "{f.address} ({f.interface}, {f.netns_label}) failed duplicate address detection"
     because: >-
       Another host claimed the address during duplicate address detection (DAD), so the kernel is not using it and

@@ -2,10 +2,12 @@ name: bonding
 title: Bonding
 about: Are all bond members up and carrying traffic?
 probes: [bonding]
+applies: size(bonding.bonds) > 0 || not_applicable("this host has no bonds")
 
 findings:
   - id: bond-degraded
     title: Bond is degraded
+    keywords: [bonding, slave down]
     each: bonding.bonds
     as: b
     let:
@@ -32,6 +34,8 @@ findings:
       active: b.active
       mode: b.mode
       namespace: b.netns_label
+    inspect:
+      - {run: "cat /proc/net/bonding/{b.name}", netns: b.netns}
     say: >-
       {b.name} in {b.netns_label}: {up} of {b.legs.size()} members up {b.down.size() > 0 ? "(down: " + b.down.join(", ")
       + ")" : b.apart.size() > 0 ? "(outside the active aggregator: " + b.apart.join(", ") + ")" : b.partner_missing ?
@@ -82,6 +86,7 @@ findings:
 
   - id: bond-unmonitored
     title: Bond has no link monitoring
+    keywords: [bonding, miimon, arp_interval]
     each: bonding.bonds
     as: b
     when: '!b.monitored'
@@ -92,6 +97,8 @@ findings:
     evidence:
       mode: b.mode
       legs: b.legs.size()
+    inspect:
+      - {run: "cat /proc/net/bonding/{b.name}", netns: b.netns}
     say: "{b.name} in {b.netns_label}: MII and ARP monitoring are both disabled"
     because: >-
       Without link monitoring, the bond always treats its members as up. It keeps sending traffic to a failed member
@@ -113,6 +120,7 @@ findings:
 
   - id: lacp-out-of-step
     title: LACP is not using a bond member
+    keywords: [bonding, LACP, 802.3ad, LAG]
     each: bonding.bonds
     as: b
     where: b.lacp && !b.partner_missing
@@ -130,6 +138,8 @@ findings:
       churned: b.legs.filter(leg, leg.churned).map(leg, leg.name)
       partner: b.partner
       namespace: b.netns_label
+    inspect:
+      - {run: "cat /proc/net/bonding/{b.name}", netns: b.netns}
     say: >-
       {b.name} in {b.netns_label}: the link is up on {b.out_of_step.join(", ")}, but LACP is not using it
       ({b.out_of_step.size()} of {b.legs.size()} members)
@@ -158,6 +168,7 @@ findings:
 
   - id: bond-legs-differ
     title: Bond members differ in speed or duplex
+    keywords: [bonding, duplex]
     each: bonding.bonds
     as: b
     let:
@@ -179,6 +190,8 @@ findings:
       speeds: told.map(leg, leg.name + " " + leg.speed + " " + leg.duplex).take(8)
       mode: b.mode
       namespace: b.netns_label
+    inspect:
+      - {run: "cat /proc/net/bonding/{b.name}", netns: b.netns}
     say: >-
       {b.name} in {b.netns_label}: the members differ in speed or duplex ({told.map(leg, leg.name + " " +
       leg.speed).take(8).join(", ")})

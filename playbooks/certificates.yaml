@@ -8,26 +8,28 @@ params:
     min: 1
     about: report a certificate this many days before it expires
 probes: [certificates]
+applies: size(certificates.listeners) > 0 || not_applicable("no TLS listener was checked on this host")
 
 findings:
   - id: certificate-ends
     title: Certificate has expired or expires soon
+    keywords: [expiry, expired, expiration, expiring, certificate, cert, TLS, SSL, x509]
     each: certificates.listeners
     as: l
     let:
       left: 'l.days_left == null ? 0.0 : l.days_left'
-      ended: left <= 0.0
-      span: 'ended ? -left : left'
-      when_it_ends: >-
+      expired: left <= 0.0
+      span: 'expired ? -left : left'
+      remaining: >-
         span >= 2.0 ? string(int(span)) + " days" : span < 0.08 ? "less than 2 hours" : string(int(span * 24.0 + 0.5)) + " hours"
       # Short-lived certificates are renewed automatically. Renewal is overdue once a sixth of the lifetime is left.
       late: l.self_signed || left < l.days / 6.0
       # Ingress controllers serve these placeholders to clients that send no SNI.
-      stand_in: l.name.contains("Fake Certificate") || l.name.contains("DEFAULT CERT")
+      placeholder: l.name.contains("Fake Certificate") || l.name.contains("DEFAULT CERT")
     when: 'l.days_left == null ? not_applicable(l.unread) : left < double(params.days)'
     severity:
-      critical: ended && !l.self_signed
-      warning: late && !stand_in
+      critical: expired && !l.self_signed
+      warning: late && !placeholder
       else: info
     scope:
       local: l.local
@@ -38,18 +40,20 @@ findings:
       issuer: l.issuer
       self_signed: l.self_signed
       valid_for_days: l.days
+    inspect:
+      - run: "openssl s_client -connect {l.local} </dev/null 2>/dev/null | openssl x509 -noout -subject -enddate"
     say: >-
-      {l.local}: the certificate for {l.name} {ended ? "expired " + when_it_ends + " ago" : "expires in " +
-      when_it_ends} ({l.ends} UTC)
+      {l.local}: the certificate for {l.name} {expired ? "expired " + remaining + " ago" : "expires in " +
+      remaining} ({l.ends} UTC)
     because: >-
-      {ended ? "Clients that verify the certificate refuse to connect." : "Once it expires, clients that verify the
+      {expired ? "Clients that verify the certificate refuse to connect." : "Once it expires, clients that verify the
       certificate will refuse to connect."} {l.self_signed ? "It is self-signed, so this only affects clients that were
       configured to trust it." : !late ? "Its total lifetime is only " + string(int(l.days)) + " days, so it is probably
       renewed automatically, and renewal is not overdue yet." : "Either it was not renewed in time, or the server is
       still using the old certificate. Most servers only read a new one when they are reloaded."}
-    harm: '{ended ? "TLS clients will reject the certificate on " + l.local : "TLS on " + l.local + " will fail in " + when_it_ends}'
+    harm: '{expired ? "TLS clients will reject the certificate on " + l.local : "TLS on " + l.local + " will fail in " + remaining}'
     relief: the certificate for {l.name} has been renewed
-    short: 'The certificate on {l.local} {ended ? "has expired" : "expires soon"}.'
+    short: 'The certificate on {l.local} {expired ? "has expired" : "expires soon"}.'
     units:
       days_left: {label: Time left, unit: days}
       ends: {label: Expiry, unit: UTC}
@@ -64,8 +68,8 @@ findings:
       - say: >-
           If there is one, reload the server. Otherwise, renew the certificate (`certbot renew` or `kubeadm certs renew
           all`) and check the renewal log for errors
-      - say: Check which certificate clients receive
-        run: "openssl s_client -connect {l.local} </dev/null 2>/dev/null | openssl x509 -noout -subject -enddate"
+      - say: From a client, check which certificate it receives. Use the host name and port that clients connect to
+        run: "openssl s_client -connect NAME:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -enddate"
     looks_like:
       - For a short-lived certificate, the severity stays at info until the last sixth of its lifetime.
       - An ingress controller's placeholder certificate ("Fake Certificate", "DEFAULT CERT") is reported at info severity.
@@ -76,6 +80,7 @@ findings:
 
   - id: tls-server-silent
     title: TLS server is not responding
+    keywords: [TLS, SSL, handshake timeout]
     each: certificates.listeners
     as: l
     when: 'l.state == "silent" || (l.state == "unasked" && unknown(l.local + ": " + l.unread))'
@@ -84,6 +89,8 @@ findings:
       local: l.local
     evidence:
       waited_seconds: 2
+    inspect:
+      - run: "timeout 5 openssl s_client -connect {l.local} </dev/null"
     say: "{l.local}: the server did not respond to a TLS handshake within 2 s"
     because: >-
       The TCP connection was established, but the server sent nothing. It is overloaded or hung, or it uses another

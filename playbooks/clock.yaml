@@ -15,6 +15,7 @@ probes: [clock]
 findings:
   - id: clock-skewed
     title: Clock is skewed
+    keywords: [NTP, chrony, time drift, clock skew]
     let:
       off: 'clock.offset < 0.0 ? -clock.offset : clock.offset'
     when: >-
@@ -30,6 +31,8 @@ findings:
       stratum: clock.stratum
       daemon: clock.daemon
       clocksource: clock.clocksource
+    inspect:
+      - run: "timedatectl status"
     say: "the clock is {off} s {clock.offset > 0.0 ? \"ahead of\" : \"behind\"} {clock.source} ({clock.daemon})"
     because: >-
       Clock skew can break certificate and token validation, leases, and the order of log entries across hosts. The time
@@ -60,6 +63,7 @@ findings:
 
   - id: clock-unsynchronized
     title: Clock is not synchronized
+    keywords: [NTP, chrony, timesyncd]
     when: 'clock.synchronized == null ? not_applicable("no time daemon is running") : !clock.synchronized'
     severity: warning
     scope:
@@ -69,6 +73,8 @@ findings:
       leap: clock.leap
       stratum: clock.stratum
       clocksource: clock.clocksource
+    inspect:
+      - run: "timedatectl status"
     say: "{clock.daemon} is running but is not synchronized to any time source"
     because: >-
       Either no NTP server is configured, or the time daemon cannot reach the servers or does not trust their time. Common causes are a
@@ -98,6 +104,7 @@ findings:
 
   - id: clock-differs
     title: Clock differs from the netdiag server
+    keywords: [time drift, clock skew]
     let:
       off: 'clock.ahead < 0.0 ? -clock.ahead : clock.ahead'
       surely: off - clock.within
@@ -114,6 +121,8 @@ findings:
       daemon: 'clock.daemon == "" ? "none" : clock.daemon'
       synchronized: clock.synchronized
       clocksource: clock.clocksource
+    inspect:
+      - run: "date --utc"
     say: 'the clock is {off} s {clock.ahead > 0.0 ? "ahead of" : "behind"} netdiag''s (±{clock.within} s)'
     because: >-
       {clock.daemon == "" ? "No time daemon is running, so the clock depends on the hypervisor or on how it was set at

@@ -9,10 +9,12 @@ params:
     min: 0.1
     max: 1
 probes: [kernel_tables, sysctl_net, netns]
+applies: size(kernel_tables.conntrack) > 0 || not_applicable("conntrack is not loaded")
 
 findings:
   - id: conntrack-full
     title: Conntrack table is full
+    keywords: [conntrack, nf_conntrack, nf_conntrack_max, table full]
     each: kernel_tables.conntrack
     as: [id, t]
     let:
@@ -50,6 +52,10 @@ findings:
       early_dropped_per_second: t.rate["early_drop"]
       buckets: buckets
       namespace: label
+    inspect:
+      - {run: "conntrack -C", netns: id}
+      - {run: "conntrack -S", netns: id}
+      - run: "sysctl net.netfilter.nf_conntrack_max"
     say: >-
       {label}: {t.entries} of {limit} conntrack entries in use, {!("drop" in t.delta) ? "and new connections are dropped
       at the limit" : losing ? string(dropped) + " packets dropped during the check" : "no drops yet"}
@@ -108,6 +114,7 @@ findings:
 
   - id: conntrack-near-full
     title: Conntrack table is nearly full
+    keywords: [conntrack, nf_conntrack, nf_conntrack_max]
     each: kernel_tables.conntrack
     as: [id, t]
     let:
@@ -124,6 +131,9 @@ findings:
       limit: limit
       filled: double(t.entries) / double(limit)
       namespace: label
+    inspect:
+      - {run: "conntrack -C", netns: id}
+      - run: "sysctl net.netfilter.nf_conntrack_max"
     say: "{label}: {t.entries} of {limit} conntrack entries in use"
     because: Once the table is full, the kernel drops the first packet of each new connection.
     harm: >-
@@ -148,6 +158,7 @@ findings:
 
   - id: conntrack-insert-races
     title: Conntrack insert races are dropping packets
+    keywords: [conntrack, insert_failed, SNAT race]
     each: kernel_tables.conntrack
     as: [id, t]
     let:
@@ -171,6 +182,8 @@ findings:
       insert_failed: t.delta["insert_failed"]
       entries: t.entries
       namespace: label
+    inspect:
+      - {run: "conntrack -S", netns: id}
     say: '{label}: {t.rate["insert_failed"]} packets/s dropped because their conntrack entry could not be inserted'
     because: >-
       Two packets in the same flow arrived at once, such as a resolver's A and AAAA queries on one socket, or SNAT

@@ -2,10 +2,12 @@ name: containers
 title: Docker and Podman
 about: Does the kernel have the bridges, rules and listeners that Docker and Podman have configured?
 probes: [container_engine, container_network, tcp_ext, failing_flows, resolver]
+applies: size(container_engine.containers) > 0 || not_applicable("this host has no Docker or Podman containers")
 
 findings:
   - id: container-bridge-broken
     title: Container network has lost its gateway
+    keywords: [docker0, bridge]
     each: container_network.bridges
     as: b
     let:
@@ -20,6 +22,8 @@ findings:
     severity: critical
     scope: {bridge: b.name}
     evidence: {network: b.network, address: b.address, state: b.state, client_pods: b.containers}
+    inspect:
+      - run: "ip address show dev {b.name}"
     say: >-
       bridge {b.name} of {b.engine == "docker" ? "Docker" : "Podman"} network {b.network} {fault}; {who} cannot reach
       other networks
@@ -64,6 +68,7 @@ findings:
 
   - id: published-port-without-rule
     title: Published port has no NAT rule
+    keywords: [DNAT, port mapping]
     each: container_network.publishers
     as: c
     let:
@@ -77,6 +82,8 @@ findings:
     severity: {critical: "!proxied", else: warning}
     scope: {netns: c.netns, container: c.label}
     evidence: {ports: "missing.map(p, p.published)", namespace: c.label}
+    inspect:
+      - run: "iptables-save -t nat"
     say: >-
       {c.label} publishes port {ports}, but {c.engine == "docker" ? "Docker" : "Podman"}'s DNAT rule for it is missing
     because: >-
@@ -108,6 +115,7 @@ findings:
 
   - id: published-port-closed
     title: Nothing is listening behind a published port
+    keywords: [port mapping, connection refused]
     each: container_network.publishers
     as: c
     let:
@@ -131,6 +139,8 @@ findings:
     present_only: It compares the published ports with the current listeners.
     scope: {netns: c.netns, port: port.target_port}
     evidence: {published: port.published, listening_on: c.unpublished, namespace: c.label}
+    inspect:
+      - {run: "ss -ltun", netns: c.netns}
     say: >-
       published port {port.published} leads to port {string(port.target_port)} of {c.label}, which {size(loopback) > 0
       ? "is listening there only on loopback" : "is not listening on port " + string(port.target_port)}{wrong_port ?
@@ -169,6 +179,7 @@ findings:
 
   - id: containers-on-different-networks
     title: Container is connecting to a network that it has not joined
+    keywords: [Docker network, Compose network]
     each: container_engine.containers
     as: c
     let:
@@ -191,6 +202,8 @@ findings:
     severity: critical
     scope: {netns: c.netns, to: flow.to, port: flow.port}
     evidence: {server: server.label, network: attachment.network, shared: shared, namespace: c.label}
+    inspect:
+      - {run: "ip -br address", netns: c.netns}
     say: >-
       {c.label} is connecting to {server.label} at {flow.to}:{string(flow.port)}, which is on another Docker network
       ({attachment.network}) that {c.label} has not joined
@@ -222,6 +235,7 @@ findings:
 
   - id: container-network-abandoned
     title: Container has lost the network that it shared
+    keywords: [network_mode, sidecar]
     each: container_engine.containers
     as: c
     let:
@@ -234,6 +248,8 @@ findings:
     severity: critical
     scope: {container: c.label}
     evidence: {shares_network_of: "owners[0].label", client_pods: "[c.label]"}
+    inspect:
+      - run: "nsenter -t {c.pid} -n ip -br address"
     say: "{c.label} is still in the network namespace that {owners[0].label} had before it restarted"
     because: >-
       A container with `network_mode: service:…` or `--network container:…` joins the other container's namespace when
@@ -258,6 +274,7 @@ findings:
 
   - id: container-dns-server-silent
     title: Container uses a DNS server that is not responding
+    keywords: [DNS, container DNS]
     # The queries are still followed, because a firewall or a route of this host may be what stops them.
     traits: {layer: name, rank: symptom}
     each: container_engine.containers
@@ -283,6 +300,8 @@ findings:
     severity: critical
     scope: {netns: c.netns, port: 53}
     evidence: {silent: silent, working: usable, namespace: c.label}
+    inspect:
+      - {run: "dig +time=2 +tries=1 @{silent[0]} . SOA", when: "size(silent) > 0", netns: c.netns}
     say: >-
       {c.label} is getting no response from its DNS server {silent.join(" and ")}, {own ? "which it was given with --dns"
       : of_engine ? "which is set in daemon.json" : "the engine's fallback"}; the host's DNS is working

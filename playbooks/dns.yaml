@@ -12,38 +12,41 @@ probes: [resolver]
 findings:
   - id: dns-server-silent
     title: DNS server is not responding
+    keywords: [DNS, DNS timeout, nameserver, resolver]
     each: resolver.servers
     as: s
     let:
-      well: resolver.servers.filter(o, o.answered).size()
+      responding: resolver.servers.filter(o, o.answered).size()
       asked: resolver.servers.filter(o, o.asked).size()
     where: s.asked
     when: s.state == "silent" || s.state == "refused"
     severity:
       # One working server is enough to resolve names, although each lookup may wait for a timeout first.
-      critical: well == 0
+      critical: responding == 0
       else: warning
     scope:
       server: s.address
     evidence:
       state: s.state
-      servers_that_answer: well
+      servers_that_answer: responding
       servers_asked: asked
       options: resolver.options.take(8)
+    inspect:
+      - run: "dig +time=2 +tries=1 @{s.address} . SOA"
     say: >-
       DNS server {s.address} {s.state == "silent" ? "did not respond to three queries" : "is not listening on port 53"};
-      {well} of {asked} servers are responding
+      {responding} of {asked} servers are responding
     because: >-
       {resolver.unnamed ? "resolv.conf lists no DNS server or is a dangling symlink, so the tool that generates it (DHCP
       client, NetworkManager, systemd-resolved) has probably lost its configuration. Programs fall back to localhost,
       where no DNS server is responding." : s.state == "silent" ? "The server is down, or a firewall is dropping the
       queries or the responses." : "The server's host reports that port 53 is closed, so the DNS service there is
-      down."} {well == 0 ? "No other server is responding, so connections by hostname will fail." : s.state == "refused"
+      down."} {responding == 0 ? "No other server is responding, so connections by hostname will fail." : s.state == "refused"
       ? "The resolver moves on to the next server as soon as it gets the ICMP error." : "The resolver tries the servers
       in order and by default waits 5 seconds for each (options timeout:), so lookups can stall before they reach a
       working server."}
     harm: >-
-      {well == 0 ? "DNS lookups are failing" : resolver.servers[0].address == s.address && s.state == "silent" ? "DNS
+      {responding == 0 ? "DNS lookups are failing" : resolver.servers[0].address == s.address && s.state == "silent" ? "DNS
       lookups can take several seconds" : "no impact yet; another DNS server is responding"}
     relief: the DNS server is responding again
     short: >-
@@ -70,22 +73,23 @@ findings:
 
   - id: dns-cache-only
     title: DNS server is only answering from its cache
+    keywords: [DNS, stale cache]
     each: resolver.servers
     as: s
     let:
-      well: resolver.servers.filter(o, o.answered).size()
+      responding: resolver.servers.filter(o, o.answered).size()
       asked: resolver.servers.filter(o, o.asked).size()
       silent: resolver.behind.filter(b, !b.answered).map(b, b.address)
     where: s.asked
     when: s.state == "cache"
     severity:
-      critical: well == 0 && !s.own
+      critical: responding == 0 && !s.own
       warning: "!s.own"
       else: info
     scope:
       server: s.address
     evidence:
-      servers_that_answer: well
+      servers_that_answer: responding
       servers_asked: asked
       own_domain: 's.own ? "resolved" : "not resolved, or not configured"'
       silent_behind_it: silent
@@ -94,6 +98,8 @@ findings:
       servers_asked: {label: Queried, unit: servers}
       silent_behind_it: {label: Unresponsive upstream servers}
       own_domain: {label: Names in the search domain}
+    inspect:
+      - run: "dig +time=2 +tries=1 @{s.address} check-$RANDOM.example.com"
     say: >-
       DNS server {s.address} is answering from its cache but cannot resolve new names{silent.size() > 0 ? ": upstream "
       + silent.join(", ") + " is not responding" : s.own ? " outside the host's search domain" : ""}
@@ -102,7 +108,7 @@ findings:
       that internet access is down." : "The server is running, but its upstream servers are not responding. Cached names
       keep working until their TTL expires. All other lookups time out or fail."}
     harm: >-
-      {s.own ? "only names in the search domain are resolving" : well == 0 ? "DNS lookups are failing, except for cached
+      {s.own ? "only names in the search domain are resolving" : responding == 0 ? "DNS lookups are failing, except for cached
       names" : "DNS lookups can take several seconds"}
     relief: DNS lookups are working again
     short: DNS server {s.address} is getting no response from its upstream servers.
@@ -118,34 +124,37 @@ findings:
 
   - id: dns-forwarder-silent
     title: Upstream DNS server is not responding
+    keywords: [DNS, forwarder, systemd-resolved, dnsmasq]
     each: >-
       resolver.behind.size() > 0 ? resolver.behind
       : not_applicable("this host has no local DNS server with known upstream servers")
     as: b
     let:
-      well: resolver.servers.filter(o, o.answered && (o.rcode == null || o.rcode != 2)).size()
+      responding: resolver.servers.filter(o, o.answered && (o.rcode == null || o.rcode != 2)).size()
       alive: resolver.behind.filter(o, o.answered).size()
     when: "!b.answered"
     severity:
-      critical: well == 0
+      critical: responding == 0
       else: info
     scope:
       forwarder: b.address
     evidence:
       others_that_answer: alive
-      servers_that_resolve: well
+      servers_that_resolve: responding
     units:
       others_that_answer: {label: Other upstreams responding, unit: servers}
       servers_that_resolve: {label: Resolving names, unit: servers}
+    inspect:
+      - run: "dig +time=2 +tries=1 @{b.address} . SOA"
     say: >-
       {b.address}, an upstream of the local DNS server, is not responding{alive > 0 ? " (" + string(alive) + " other" +
       (alive == 1 ? " is" : "s are") + ")" : ""}
     because: >-
-      Programs query a DNS server on this host, which forwards to {b.address}. That server is down or unreachable. {well
+      Programs query a DNS server on this host, which forwards to {b.address}. That server is down or unreachable. {responding
       == 0 ? "Only cached names are resolving." : "Names are still resolving through another upstream, from the cache,
       or over another transport such as DNS over TLS."}
     harm: >-
-      {well == 0 ? "DNS lookups are failing, except for cached names" : "no impact; DNS lookups are still working"}
+      {responding == 0 ? "DNS lookups are failing, except for cached names" : "no impact; DNS lookups are still working"}
     relief: the upstream DNS server is responding again
     short: "{b.address}, an upstream of the local DNS server, is down or unreachable."
     by_hand:
@@ -160,25 +169,29 @@ findings:
 
   - id: dns-server-unreachable
     title: DNS server is unreachable
+    keywords: [DNS, nameserver, resolver]
     each: resolver.servers
     as: s
     let:
-      well: resolver.servers.filter(o, o.answered).size()
+      responding: resolver.servers.filter(o, o.answered).size()
       asked: resolver.servers.filter(o, o.asked).size()
     where: s.asked
     when: s.state == "unreachable"
     severity:
-      critical: well == 0
+      critical: responding == 0
       else: warning
     scope:
       server: s.address
     evidence:
-      servers_that_answer: well
+      servers_that_answer: responding
       servers_asked: asked
-    say: DNS server {s.address} is unreachable; {well} of {asked} servers are responding
+    inspect:
+      - run: "dig +time=2 +tries=1 @{s.address} . SOA"
+      - run: "ip route get {s.address}"
+    say: DNS server {s.address} is unreachable; {responding} of {asked} servers are responding
     because: This host has no route to the server, or the next hop is not responding.
     harm: >-
-      {well == 0 ? "DNS lookups are failing" : resolver.servers[0].address == s.address ? "DNS lookups may be slower" :
+      {responding == 0 ? "DNS lookups are failing" : resolver.servers[0].address == s.address ? "DNS lookups may be slower" :
       "no impact yet; another DNS server is responding"}
     relief: the DNS server is reachable again
     short: There is no route to DNS server {s.address}.
@@ -197,6 +210,7 @@ findings:
 
   - id: dns-server-failing
     title: DNS server is returning errors
+    keywords: [DNS, SERVFAIL, DNSSEC]
     each: resolver.servers
     as: s
     where: s.answered
@@ -210,6 +224,8 @@ findings:
       server: s.address
     evidence:
       milliseconds: s.milliseconds
+    inspect:
+      - run: "dig +time=2 +tries=1 @{s.address} . SOA"
     say: >-
       DNS server {s.address} is returning {s.rcode == 5 ? "REFUSED" : "SERVFAIL"}{s.own ? ", except for names in the
       host's search domain" : ""}
@@ -241,6 +257,7 @@ findings:
 
   - id: dns-client-refused
     title: DNS server is refusing this host but serving others
+    keywords: [DNS, allow-query]
     each: resolver.servers
     as: s
     across: [resolver]
@@ -260,6 +277,8 @@ findings:
     severity: warning
     scope: {server: s.address}
     evidence: {served: served.take(10)}
+    inspect:
+      - run: "dig +time=2 +tries=1 @{s.address} . SOA"
     say: >-
       DNS server {s.address} is returning REFUSED to this host but resolves names for {served.take(3).join(", ")}: its
       ACL probably excludes this host
@@ -284,6 +303,7 @@ findings:
 
   - id: dns-server-slow
     title: DNS server is slow
+    keywords: [DNS, DNS latency]
     each: resolver.servers
     as: s
     where: s.answered
@@ -296,6 +316,8 @@ findings:
     evidence:
       milliseconds: s.milliseconds
       tries: s.tries
+    inspect:
+      - run: "dig +time=2 +tries=1 @{s.address} . SOA"
     say: >-
       DNS server {s.address} took {s.milliseconds} ms to respond ({s.tries} {s.tries == 1 ? "attempt" : "attempts"})
     because: >-
@@ -320,6 +342,7 @@ findings:
 
   - id: dns-configuration
     title: Questionable settings in resolv.conf
+    keywords: [DNS, resolv.conf, ndots]
     let:
       servers: resolver.servers.size()
       dots: resolver.options.filter(o, o.startsWith("ndots:") && o != "ndots:0" && o != "ndots:1")
@@ -331,6 +354,8 @@ findings:
       servers: servers
       search_domains: resolver.search.size()
       options: resolver.options.take(8)
+    inspect:
+      - run: "cat /etc/resolv.conf"
     say: >-
       resolv.conf: {servers} servers, {resolver.search.size()} search domains{dots.size() > 0 ? ", " + dots[0] : ""}
     because: >-

@@ -2,16 +2,20 @@ name: expected-paths
 title: Expected paths
 about: Can this host reach the destinations listed under expect.reach in the inventory?
 probes: [expected_paths]
+applies: size(expected_paths.paths) > 0 || not_applicable("the inventory expects no paths from this host")
 
 findings:
   - id: expected-path-broken
     title: Expected destination is unreachable
+    keywords: [unreachable, connectivity]
     each: expected_paths.paths
     as: p
     when: p.failed > 0
     severity: {critical: p.reached == 0, else: warning}
     scope: {to: p.to}
     evidence: {failed_share: double(p.failed) / double(p.sent)}
+    inspect:
+      - {run: "curl -v --max-time 3 telnet://{p.to} </dev/null", when: '!p.to.contains("/")'}
     say: >-
       {p.reached == 0 ? "cannot reach " + p.to : string(p.failed) + " of " + string(p.sent) + " connections to " + p.to
       + " failed"}: {p.why}
@@ -32,6 +36,7 @@ findings:
 
   - id: expected-path-slow
     title: Expected destination is slow to connect
+    keywords: [latency, connect time]
     each: expected_paths.paths
     as: p
     let:
@@ -43,6 +48,9 @@ findings:
     severity: warning
     scope: {to: p.to}
     evidence: {milliseconds: now, usual: usual}
+    inspect:
+      - run: "curl -s --max-time 3 -o /dev/null -w '%{{time_connect}}' telnet://{p.to} </dev/null"
+        when: '!p.to.contains("/")'
     say: >-
       connecting to {p.to} takes {string(int(now))} ms{usual > 0.0 ? " (usually " + string(int(usual + 0.5)) + " ms)" :
       ""}
@@ -67,6 +75,7 @@ findings:
 
   - id: expected-path-unanswered
     title: Expected UDP service is not responding
+    keywords: [connectivity, UDP timeout]
     each: expected_paths.paths
     as: p
     where: p.reached + p.failed == 0

@@ -13,6 +13,7 @@ probes: [kernel_tables]
 findings:
   - id: file-table-near-full
     title: System-wide file limit is nearly reached
+    keywords: [file-max, file-nr, ENFILE, too many open files]
     let:
       here: kernel_tables.files
       share: 'here == null ? 0.0 : double(here.allocated) / double(max(1, here.most))'
@@ -29,6 +30,8 @@ findings:
       allocated: here.allocated
       file_max: here.most
       filled: share
+    inspect:
+      - run: "sysctl fs.file-nr"
     say: "{here.allocated} of {here.most} file handles are in use system-wide (fs.file-max)"
     because: >-
       Every open file, pipe and socket uses a file handle. At the limit, open(), socket() and accept() fail with "Too

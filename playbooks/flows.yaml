@@ -6,6 +6,7 @@ probes: [tracked_flows, ipvs, kernel_tables, tcp_ext, sysctl_net, netns]
 findings:
   - id: udp-flow-stale
     title: Stale UDP conntrack entry
+    keywords: [conntrack, stale NAT]
     each: tracked_flows.translated
     as: f
     let:
@@ -26,6 +27,8 @@ findings:
       client: f.client
       rules_lead_to: f.leads_to
       conntrack_command: tracked_flows.command
+    inspect:
+      - run: "conntrack -L -p udp --orig-dst {f.address} --dport {f.port}"
     say: >-
       {f.service} (UDP): {untranslated ? "a stale conntrack entry is keeping " + whose + " from reaching " + today + ",
       the current NAT target" : "a stale conntrack entry is still sending " + whose + " to " + f.backend + ", which is
@@ -78,6 +81,8 @@ findings:
 
   - id: ipvs-udp-flow-kept
     title: UDP clients are stuck on a drained or removed real server
+    keywords: [expire_nodest_conn, LVS]
+    applies: size(ipvs.services) > 0 || not_applicable("this host has no IPVS services")
     each: ipvs.left_flows
     as: f
     let:
@@ -100,6 +105,8 @@ findings:
       expire_nodest_conn: expires
       owner: ipvs.tables[f.netns].owner
       namespace: f.netns_label
+    inspect:
+      - {run: "ipvsadm -Lnc | grep -F -- {f.address}", netns: f.netns}
     say: >-
       {f.netns_label}: {f.flows} UDP flows to {f.service} are still pinned to {f.address}, which {f.removed ? "has been
       removed from the IPVS table" : "is drained (weight 0)"}
@@ -154,6 +161,8 @@ findings:
 
   - id: untranslated-packets-reset
     title: Packets that bypass NAT are causing connection resets
+    keywords: [RST, connection reset, tcp_be_liberal, ctstate INVALID]
+    applies: size(kernel_tables.conntrack) > 0 || not_applicable("conntrack is not loaded")
     each: kernel_tables.conntrack
     as: [id, t]
     let:
@@ -195,6 +204,9 @@ findings:
       connections_reset: 'broken.map(k, k in netns.namespaces ? netns.namespaces[k].label : "net:[" + k + "]").distinct().take(5)'
       nf_conntrack_tcp_be_liberal: liberal
       namespace: label
+    inspect:
+      - {run: "conntrack -S", netns: id}
+      - {run: "nstat -asz TcpOutRsts TcpEstabResets", netns: id}
     say: >-
       {label}: conntrack marked {invalid} packets as invalid during the check, and {puzzled.map(k, k in netns.namespaces
       ? netns.namespaces[k].label : "net:[" + k + "]").distinct().take(3).join(", ")} replied to unexpected packets with

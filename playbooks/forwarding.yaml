@@ -12,6 +12,7 @@ probes: [forwarding, tcp_ext, routes, netns, sysctl_net]
 findings:
   - id: forwarding-off
     title: IPv4 forwarding is disabled
+    keywords: [ip_forward, forwarding]
     each: forwarding.routers
     as: [id, r]
     let:
@@ -42,6 +43,9 @@ findings:
       refused_per_second: {label: Not forwarded, unit: packets/s, proves: true}
       ip_forward: {label: ip_forward}
       behind_it: {label: Routed through this host}
+    inspect:
+      - {run: "sysctl net.ipv4.ip_forward", netns: id}
+      - {run: "nstat -asz IpInAddrErrors", netns: id}
     say: >-
       {r.netns_label} is not forwarding (ip_forward is 0), but {who} {guests == 1 ? "uses" : "use"} it as the default
       gateway{lost > 0.0 ? ": " + about(lost) + " packets/s dropped" : ""}
@@ -77,6 +81,7 @@ findings:
 
   - id: interface-not-forwarding
     title: IPv4 forwarding is disabled on an interface
+    keywords: [forwarding]
     each: forwarding.routers
     as: [id, r]
     let:
@@ -103,6 +108,9 @@ findings:
       refused_per_second: {label: Not forwarded, unit: packets/s, proves: true}
       closed_interfaces: {label: Forwarding disabled on}
       behind_it: {label: Routed through this host}
+    inspect:
+      - {run: "ip -4 netconf", netns: id}
+      - {run: "nstat -asz IpInAddrErrors", netns: id}
     say: >-
       {r.netns_label} is not forwarding packets that arrive on {closed.take(3).join(", ")}: {lost} packets/s dropped
     because: >-
@@ -126,6 +134,7 @@ findings:
 
   - id: forwarding-off-ipv6
     title: IPv6 forwarding is disabled
+    keywords: [forwarding]
     each: forwarding.routers
     as: [id, r]
     let:
@@ -150,6 +159,9 @@ findings:
     units:
       refused_per_second: {label: Not forwarded, unit: packets/s, proves: true}
       behind_it: {label: Routed through this host}
+    inspect:
+      - {run: "sysctl net.ipv6.conf.all.forwarding", netns: id}
+      - {run: "nstat -asz Ip6InAddrErrors", netns: id}
     say: >-
       {r.netns_label} is not forwarding IPv6 for {guests == 1 ? r.guests6[0] : string(guests) + " pods or containers"}:
       {lost} packets/s dropped
@@ -173,6 +185,7 @@ findings:
 
   - id: others-not-forwarded
     title: Host is used as a gateway but is not forwarding
+    keywords: [ip_forward, forwarding]
     traits: {layer: route, rank: symptom}
     each: forwarding.routers
     as: [id, r]
@@ -206,6 +219,9 @@ findings:
     units:
       refused_per_second: {label: Not forwarded, unit: packets/s, proves: true}
       senders: {label: Hosts using this gateway}
+    inspect:
+      - {run: "sysctl -e net.ipv4.ip_forward net.ipv6.conf.all.forwarding", netns: id}
+      - {run: "nstat -asz IpInAddrErrors Ip6InAddrErrors", netns: id}
     say: >-
       this host is the default gateway for {senders.take(3).join(", ")} but is not forwarding ({setting} is 0): {lost}
       packets/s dropped
@@ -226,6 +242,7 @@ findings:
 
   - id: packets-not-forwarded
     title: Packets for other hosts are arriving while forwarding is disabled
+    keywords: [InAddrErrors, forwarding]
     traits: {layer: route, rank: symptom}
     each: forwarding.routers
     as: [id, r]
@@ -270,6 +287,8 @@ findings:
       refused_per_second: {label: Not forwarded, unit: packets/s, proves: true}
       received_per_second: {label: Received, unit: packets/s}
       networks: {label: Interfaces with routes}
+    inspect:
+      - {run: "nstat -asz IpInAddrErrors Ip6InAddrErrors", netns: id}
     say: "{r.netns_label} is receiving {lost} packets/s for other addresses and is not forwarding them ({setting} is 0)"
     because: >-
       {between && most ? "Much of the incoming traffic is for other addresses, and is silently dropped. The counter does

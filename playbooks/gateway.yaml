@@ -11,6 +11,7 @@ probes: [next_hops, forwarding, addresses, netns]
 findings:
   - id: gateway-silent
     title: Gateway is not responding
+    keywords: [ARP, next hop, default gateway]
     traits: {layer: neighbor, rank: symptom}
     each: next_hops.silent
     as: h
@@ -45,6 +46,8 @@ findings:
       asked_seconds_ago: {label: Last used, unit: seconds ago}
       routes: {label: Routes via this gateway}
       namespace: {label: Network namespace}
+    inspect:
+      - {run: "ip neigh show to {h.address} dev {h.interface}", netns: h.netns}
     say: >-
       {h.netns_label}: {h.default ? "default gateway" : "gateway"} {h.address} ({h.interface}) {lately ? "is not
       responding to " + how : "did not respond to " + how + " when it was last used"}
@@ -79,6 +82,7 @@ findings:
 
   - id: gateway-differs-from-peers
     title: Hosts disagree on the gateway's MAC address
+    keywords: [ARP, ARP spoofing, default gateway]
     across: [addresses]
     match:
       # Selects hosts that are in each other's ARP tables, and the host that owns the gateway's MAC address.
@@ -120,6 +124,8 @@ findings:
       gateway_mac_of_others: {label: Gateway MAC on other hosts}
       others: {label: Hosts that see another MAC}
       owner: {label: Owner of this MAC}
+    inspect:
+      - run: "ip neigh show to {gateway}"
     say: >-
       {gateway} resolves to {mine}{size(owners) > 0 ? " (" + owners[0] + ")" : ""} on this host, but to {near.filter(o,
       o.host == differing[0])[0].addresses.gateway_mac} on {differing.take(3).join(", ")}

@@ -9,12 +9,15 @@ probes: [http]
 findings:
   - id: http-check-failing
     title: HTTP check is failing
+    keywords: [HTTP, health check, 5xx]
     each: 'size(expect.http) > 0 ? http.checks : []'
     as: c
     when: "!c.ok"
     severity: critical
     scope: {check: c.name}
     evidence: {url: c.url, problem: c.problem}
+    inspect:
+      - {run: "curl -sS -o /dev/null -D - --max-time 10 {c.url}", when: 'c.container == "" && !c.url.contains("…")'}
     say: 'the HTTP check {c.name} is failing: {c.url}{c.container == "" ? "" : " from " + c.container}: {c.problem}'
     because: >-
       The inventory has an HTTP check for this URL. netdiag requested it twice, and neither response was the expected

@@ -6,6 +6,7 @@ probes: [links, routes, kernel_log, netns]
 findings:
   - id: interface-down
     title: Interface has no carrier
+    keywords: [carrier, link down, NO-CARRIER, cable]
     each: links.links
     as: l
     let:
@@ -30,6 +31,8 @@ findings:
       master: l.master
       carrier_changes: l.carrier_changes
       driver: l.driver
+    inspect:
+      - run: "ip link show dev {l.name}"
     say: >-
       {l.name} is enabled but has no carrier ({l.operstate}){used ? ", and routes still use it" : l.master == "" ? ",
       although it had one earlier" : ""}
@@ -67,6 +70,7 @@ findings:
 
   - id: bridge-mtu-mismatch
     title: Bridge MTU is larger than a port's MTU
+    keywords: [MTU, bridge]
     each: links.links
     as: b
     let:
@@ -82,6 +86,9 @@ findings:
       bridge_mtu: b.mtu
       smaller_ports: small.map(p, p.name + " " + string(p.mtu)).take(10)
       ports: ports.size()
+    inspect:
+      - run: "ip link show dev {b.name}"
+      - run: "ip link show master {b.name}"
     say: >-
       bridge {b.name} has MTU {b.mtu}, but {small.size()} of its {ports.size()} ports {small.size() == 1 ? "has" :
       "have"} a smaller one ({small.map(p, p.name + " " + string(p.mtu)).take(3).join(", ")})
@@ -108,6 +115,7 @@ findings:
 
   - id: overlay-mtu-too-large
     title: Tunnel MTU is too large for the underlay
+    keywords: [MTU, VXLAN, overlay]
     each: links.links
     as: t
     let:
@@ -137,6 +145,8 @@ findings:
       kind: t.kind
       overhead: overhead
       carriers: carriers.map(p, p.name + " " + string(p.mtu)).take(10)
+    inspect:
+      - run: "ip -d link show"
     say: >-
       {t.kind == "" ? "tunnel" : t.kind} {t.name} has MTU {t.mtu}, which leaves no room for {overhead} bytes of
       encapsulation on the underlying NIC
@@ -165,6 +175,7 @@ findings:
 
   - id: container-mtu-above-uplink
     title: Container MTU is larger than the uplink's
+    keywords: [MTU, docker0]
     each: links.links
     as: b
     let:
@@ -200,6 +211,8 @@ findings:
       way_out: narrow.map(w, w.name + " " + string(w.mtu)).take(5)
       containers: large
       mss_clamped: 'links.mss_clamped == null ? "not checked" : links.mss_clamped == true ? "yes" : "no"'
+    inspect:
+      - run: "ip link show"
     say: >-
       containers on {b.name} use MTU {b.mtu}, but their traffic leaves through {narrow.map(w, w.name + " (MTU " +
       string(w.mtu) + ")").take(3).join(", ")}
@@ -237,6 +250,7 @@ findings:
 
   - id: pod-mtu-above-uplink
     title: Pod MTU is larger than the uplink's
+    keywords: [MTU, CNI]
     let:
       host: netns.namespaces.filter(k, netns.namespaces[k].host)[0]
       table: routes.namespaces[host]
@@ -263,6 +277,8 @@ findings:
       mtu: large[0].mtu
       way_out: narrow.map(w, w.name + " " + string(w.mtu)).take(5)
       mss_clamped: 'links.mss_clamped == null ? "not checked" : links.mss_clamped == true ? "yes" : "no"'
+    inspect:
+      - run: "ip link show"
     say: >-
       {large.size()} pods or containers use MTU {large[0].mtu}, but their traffic leaves through {narrow.map(w, w.name +
       " (MTU " + string(w.mtu) + ")").take(3).join(", ")}
@@ -294,6 +310,7 @@ findings:
 
   - id: device-leaked
     title: Kernel cannot free a network device
+    keywords: [unregister_netdevice, refcount]
     let:
       said: kernel_log.events.filter(e, e.kind == "device-held")
     when: said.exists(e, e.last_seconds_ago < 300.0)
@@ -301,6 +318,8 @@ findings:
     evidence:
       devices: said.map(e, e.device + ", " + string(e.count) + " times").take(5)
       newest: said.map(e, e.text).take(1)
+    inspect:
+      - run: "dmesg -T | grep unregister_netdevice | tail"
     say: the kernel is waiting for {said.map(e, e.device).take(3).join(", ")} to become free (unregister_netdevice)
     because: >-
       The kernel still holds a reference to an interface that is being deleted, because of a kernel bug or a stuck
@@ -325,6 +344,7 @@ findings:
 
   - id: checksums-fail
     title: NIC checksum offload is faulty
+    keywords: [hw csum failure, checksum, offload]
     let:
       said: kernel_log.events.filter(e, e.kind == "checksum")
     when: said.exists(e, e.last_seconds_ago < max(3600.0, host.log_seconds))
@@ -333,6 +353,8 @@ findings:
     evidence:
       lines: said.map(e, e.count).sum()
       newest: said.map(e, e.text).take(1)
+    inspect:
+      - run: "dmesg -T | grep 'csum failure' | tail"
     say: 'the kernel logged "hw csum failure": a NIC computed wrong checksums for received packets'
     because: >-
       The checksum from the NIC or its driver did not match the one that the kernel computed, which often happens with

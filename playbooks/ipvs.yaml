@@ -17,10 +17,12 @@ params:
     min: 2
     about: how many other load balancers must agree on a service before a difference is reported
 probes: [ipvs, endpoints, netns]
+applies: size(ipvs.services) > 0 || not_applicable("this host has no IPVS services")
 
 findings:
   - id: ipvs-stale-real-server
     title: Stale real server
+    keywords: [LVS, stale backend, real server]
     each: ipvs.suspects
     as: rs
     let:
@@ -70,6 +72,8 @@ findings:
       others_with_weight: rs.others_weighted
       owner: 'owner == "" ? "no known program" : owner'
       namespace: rs.netns_label
+    inspect:
+      - {run: "ipvsadm -Ln {rs.service_option} {rs.service_address}", netns: rs.netns}
     say: >-
       {rs.netns_label}: {rs.service} is still sending clients to {rs.address}, which {rs.refused != null && rs.refused >
       0 ? "is refusing them" : "is not answering"} (1 of {rs.others_weighted + 1} active real servers)
@@ -152,6 +156,7 @@ findings:
 
   - id: ipvs-blackhole-real-server
     title: Real server is not answering
+    keywords: [LVS, dead backend, real server, blackhole]
     each: ipvs.suspects
     as: rs
     let:
@@ -174,6 +179,9 @@ findings:
       unanswered_to_director: rs.unanswered
       dialled_by_director: rs.attempts
       namespace: rs.netns_label
+    inspect:
+      - {run: "ipvsadm -Ln --stats {rs.service_option} {rs.service_address}", netns: rs.netns}
+      - {run: "ipvsadm -Lnc | grep -F -- {rs.address} | head", netns: rs.netns}
     say: >-
       {rs.netns_label}: {rs.service} -> {rs.address}: {rs.syn_recv} connections are stuck in SYN_RECV, and none is
       established
@@ -228,6 +236,7 @@ findings:
 
   - id: ipvs-real-server-refuses
     title: Real server is refusing connections
+    keywords: [LVS, real server, connection refused]
     each: ipvs.suspects
     as: rs
     let:
@@ -249,6 +258,9 @@ findings:
       established: rs.established
       others_with_weight: rs.others_weighted
       namespace: rs.netns_label
+    inspect:
+      - {run: "ipvsadm -Ln {rs.service_option} {rs.service_address}", netns: rs.netns}
+      - {run: "ipvsadm -Lnc | grep -F -- {rs.address} | head", netns: rs.netns}
     say: >-
       {rs.netns_label}: {rs.service} -> {rs.address} is refusing connections {rs.others_weighted == 0 ? "and is the only
       active real server" : "(1 of " + string(rs.others_weighted + 1) + " active real servers)"}
@@ -291,6 +303,7 @@ findings:
 
   - id: ipvs-drained-real-server
     title: Drained real server left in the table
+    keywords: [LVS, real server, weight 0]
     each: ipvs.drained
     as: rs
     let:
@@ -307,6 +320,8 @@ findings:
       weight: rs.weight
       connections: rs.entries
       namespace: rs.netns_label
+    inspect:
+      - {run: "ipvsadm -Ln {rs.service_option} {rs.service_address}", netns: rs.netns}
     say: >-
       {rs.netns_label}: {rs.service} -> {rs.address} is drained (weight 0), has no connections, and is not in the
       inventory
@@ -340,6 +355,7 @@ findings:
 
   - id: ipvs-tcpfin-timeout-long
     title: Long IPVS tcpfin timeout
+    keywords: [LVS, tcpfin, FIN_WAIT]
     each: ipvs.tables
     as: [id, table]
     let:
@@ -359,6 +375,8 @@ findings:
       connections_per_second: table.connections_per_second
       owner: table.owner
       namespace: table.netns_label
+    inspect:
+      - {run: "ipvsadm -L --timeout", netns: id}
     say: >-
       {table.netns_label}: {waiting} of {table.entries} IPVS entries are in FIN_WAIT, with a timeout of {table.tcpfin} s
     because: >-
@@ -392,6 +410,7 @@ findings:
 
   - id: ipvs-table-sampled
     title: IPVS connection table was only sampled
+    keywords: [LVS, ip_vs_conn]
     each: ipvs.tables
     as: [id, table]
     where: params.service == null
@@ -404,6 +423,8 @@ findings:
       entries_not_read: table.unread_entries
       buckets: table.buckets
       namespace: table.netns_label
+    inspect:
+      - {run: "wc -l /proc/net/ip_vs_conn", netns: id}
     say: >-
       {table.netns_label}: {table.entries} IPVS connections were read, and {about(table.unread_entries)} were skipped
     because: >-
@@ -427,6 +448,7 @@ findings:
 
   - id: ipvs-no-weight
     title: All real servers have weight 0
+    keywords: [LVS, weight 0]
     each: ipvs.services
     as: vs
     let:
@@ -444,6 +466,8 @@ findings:
       with_weight: vs.weighted
       scheduler: vs.scheduler
       namespace: vs.netns_label
+    inspect:
+      - {run: "ipvsadm -Ln", netns: vs.netns}
     say: >-
       {vs.netns_label}: {vs.service} is rejecting new connections, because {vs.real_servers == 1 ? "its only real server
       has" : "all " + string(vs.real_servers) + " real servers have"} weight 0
@@ -482,6 +506,7 @@ findings:
 
   - id: ipvs-no-real-servers
     title: Virtual service without real servers
+    keywords: [LVS, no backends]
     each: ipvs.services
     as: vs
     let:
@@ -502,6 +527,8 @@ findings:
       real_servers: vs.real_servers
       owner: ipvs.tables[vs.netns].owner
       namespace: vs.netns_label
+    inspect:
+      - {run: "ipvsadm -Ln", netns: vs.netns}
     say: "{vs.netns_label}: {vs.service} has no real servers, so every connection to it is refused or dropped"
     because: >-
       {orchestrated ? "This is what a Service without ready pods looks like. If other nodes have real servers for it, "
@@ -530,6 +557,7 @@ findings:
 
   - id: ipvs-address-not-local
     title: Virtual service address is not local
+    keywords: [LVS, VIP]
     each: ipvs.services
     as: vs
     let:
@@ -548,6 +576,9 @@ findings:
     evidence:
       owner: owner
       namespace: vs.netns_label
+    inspect:
+      - {run: "ipvsadm -Ln", netns: vs.netns}
+      - {run: "ip -br address", netns: vs.netns}
     say: "{vs.netns_label}: the address of virtual service {vs.service} is not assigned to any interface"
     because: >-
       IPVS only sees packets that are routed to the local host. {owner in ["kube-proxy", "kube-router"] ? owner + "
@@ -574,6 +605,7 @@ findings:
 
   - id: ipvs-differs-from-peers
     title: IPVS table is out of sync with other load balancers
+    keywords: [LVS, drift]
     each: ipvs.services
     as: vs
     across: [ipvs]
@@ -619,6 +651,8 @@ findings:
       their_servers: theirs[0].weighted
       owner: ipvs.tables[vs.netns].owner
       namespace: vs.netns_label
+    inspect:
+      - {run: "ipvsadm -Sn", netns: vs.netns}
     say: >-
       {vs.netns_label}: the real servers of {vs.service} differ from those on {size(theirs)} other directors:
       {extra.size() > 0 ? "only here " + extra.take(4).join(", ") : ""}{extra.size() > 0 && lacking.size() > 0 ? "; " :

@@ -11,6 +11,7 @@ probes: [kernel_log, clock, kernel_tables]
 findings:
   - id: table-was-full
     title: Kernel table was full
+    keywords: [table full, dmesg]
     each: 'kernel_tables.machine ? kernel_log.events : not_applicable("a container has no kernel log of its own")'
     as: e
     let:
@@ -31,6 +32,8 @@ findings:
       lines: e.count
       log_reaches_back: kernel_log.covers_seconds
       line: e.text
+    inspect:
+      - run: "dmesg -T | grep -iE 'table (full|overflow)|route cache' | tail"
     say: '{table} was full {e.last_seconds_ago} s ago ({e.count} kernel log {e.count == 1 ? "message" : "messages"})'
     because: >-
       {e.kind == "tw-overflow" ? "Above net.ipv4.tcp_max_tw_buckets, closed connections skip TIME_WAIT." : "While the
@@ -61,6 +64,7 @@ findings:
 
   - id: listener-was-flooded
     title: SYN queue was full
+    keywords: [SYN flood, dmesg]
     each: 'kernel_tables.machine ? kernel_log.events : not_applicable("a container has no kernel log of its own")'
     as: e
     where: e.kind == "syn-flood"
@@ -73,6 +77,8 @@ findings:
       last_seconds_ago: e.last_seconds_ago
       answer: e.subject
       line: e.text
+    inspect:
+      - run: "dmesg -T | grep 'SYN flooding' | tail"
     say: >-
       the SYN queue on {e.port.contains(":") ? "" : "port "}{e.port} overflowed {e.last_seconds_ago} s ago, for the
       first time since the listener started
@@ -96,6 +102,7 @@ findings:
 
   - id: network-loop
     title: Possible network loop
+    keywords: [STP, bridge loop, broadcast storm]
     each: 'kernel_tables.machine ? kernel_log.events : not_applicable("a container has no kernel log of its own")'
     as: e
     where: e.kind == "own-address"
@@ -108,6 +115,8 @@ findings:
       last_seconds_ago: e.last_seconds_ago
       lines: e.count
       line: e.text
+    inspect:
+      - run: "dmesg -T | grep -iE 'own address as source' | tail"
     say: "{e.device} received packets with this host's own MAC address as the source, {e.last_seconds_ago} s ago"
     because: >-
       Either the network has a loop, such as two links between switches without spanning tree, or another machine has
@@ -131,6 +140,7 @@ findings:
 
   - id: address-used-twice
     title: Kernel logged a duplicate IPv6 address
+    keywords: [DAD, duplicate IP]
     each: 'kernel_tables.machine ? kernel_log.events : not_applicable("a container has no kernel log of its own")'
     as: e
     where: e.kind == "duplicate-address"
@@ -143,6 +153,8 @@ findings:
     evidence:
       last_seconds_ago: e.last_seconds_ago
       line: e.text
+    inspect:
+      - run: "dmesg -T | grep -iE 'duplicate address' | tail"
     say: >-
       another machine was already using the IPv6 address {e.subject} when it was added to {e.device == "" ? "this host"
       : e.device}
@@ -166,6 +178,7 @@ findings:
 
   - id: clocksource-slow
     title: Kernel fell back to a slow clocksource
+    keywords: [TSC, HPET, clocksource]
     each: 'kernel_tables.machine ? kernel_log.events : not_applicable("a container has no kernel log of its own")'
     as: e
     where: e.kind == "clock-unstable"
@@ -178,6 +191,8 @@ findings:
       given_up: e.subject
       seconds_ago: e.last_seconds_ago
       line: e.text
+    inspect:
+      - run: "cat /sys/devices/system/clocksource/clocksource0/current_clocksource"
     say: the kernel marked the clocksource {e.subject} as unstable and switched to {clock.clocksource}, which is slow
     because: >-
       Reading the time from hpet or acpi_pm takes a system call and about a microsecond, instead of a few nanoseconds.
@@ -203,6 +218,7 @@ findings:
 
   - id: tasks-hung
     title: Hung tasks
+    keywords: [hung task, hung_task_timeout_secs, D state]
     let:
       hung: >-
         kernel_log.events.filter(e, e.kind == "task-hung"
@@ -214,6 +230,8 @@ findings:
       tasks: hung.map(e, e.subject).take(10)
       lines: int(hung.map(e, e.count).sum())
       last_seconds_ago: hung[0].last_seconds_ago
+    inspect:
+      - run: "dmesg -T | grep 'blocked for more than' | tail"
     say: 'the kernel reported hung tasks: {hung.map(e, e.subject).take(3).join(", ")}'
     because: >-
       The task was in uninterruptible sleep for longer than kernel.hung_task_timeout_secs (120 by default), waiting for
@@ -238,6 +256,7 @@ findings:
 
   - id: nfs-server-silent
     title: NFS server is not responding
+    keywords: [NFS]
     each: 'kernel_tables.machine ? kernel_log.events : not_applicable("a container has no kernel log of its own")'
     as: e
     let:
@@ -257,6 +276,8 @@ findings:
       seconds_ago: e.last_seconds_ago
       lines: e.count
       line: e.text
+    inspect:
+      - run: "dmesg -T | grep 'nfs: server' | tail"
     say: NFS server {e.subject} stopped responding {e.last_seconds_ago} s ago
     because: >-
       On a hard mount, every process that accesses a file blocks until the server responds, and so do the clients of
@@ -282,6 +303,7 @@ findings:
 
   - id: processes-killed
     title: OOM killer terminated a process
+    keywords: [OOM, OOM killer, OOM kill, OOMKilled, out of memory]
     let:
       killed: >-
         kernel_log.events.filter(e, e.kind == "oom-kill"
@@ -294,6 +316,8 @@ findings:
       lines: int(killed.map(e, e.count).sum())
       last_seconds_ago: killed[0].last_seconds_ago
       line: killed[0].text
+    inspect:
+      - run: "dmesg -T | grep -i 'out of memory' | tail"
     say: >-
       the OOM killer terminated {killed[0].subject == "" ? "a container process" : killed[0].subject}
       {killed[0].last_seconds_ago} s ago
@@ -320,6 +344,7 @@ findings:
 
   - id: impossible-sources
     title: Martian packets
+    keywords: [martian, martian source, log_martians]
     each: 'kernel_tables.machine ? kernel_log.events : not_applicable("a container has no kernel log of its own")'
     as: e
     where: e.kind == "martian"
@@ -332,6 +357,8 @@ findings:
       lines: e.count
       last_seconds_ago: e.last_seconds_ago
       line: e.text
+    inspect:
+      - run: "dmesg -T | grep martian | tail"
     say: "{e.device} received martian packets ({e.text})"
     because: >-
       The kernel drops packets whose source address is reserved, belongs to this host, or is routed through another

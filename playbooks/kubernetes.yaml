@@ -2,10 +2,12 @@ name: kubernetes
 title: Kubernetes Services
 about: Is kube-proxy syncing, and are the pods behind each Service listening?
 probes: [kube_proxy, endpoints, ipvs, tcp_ext, netns]
+applies: kube_proxy.mode != "" || not_applicable("this host has no kube-proxy rules")
 
 findings:
   - id: kube-proxy-not-syncing
     title: kube-proxy has stopped syncing
+    keywords: [kube-proxy, k8s]
     let:
       failing: ipvs.suspects.filter(r, r.accepted == 0 && (r.unanswered > 0 || r.syn_recv >= 5)).map(r, r.address).distinct()
     when: >-
@@ -22,6 +24,8 @@ findings:
       seconds_since_sync: kube_proxy.synced_ago
       mode: kube_proxy.mode
       silent_endpoints: failing.take(10)
+    inspect:
+      - run: "curl -si --max-time 3 http://127.0.0.1:10256/healthz"
     say: "kube-proxy has stopped syncing: {kube_proxy.stalled}"
     because: >-
       The node keeps the rules from the last sync. Services still send clients to pods that have since been deleted, and
@@ -52,6 +56,7 @@ findings:
 
   - id: service-no-endpoints
     title: Service without endpoints
+    keywords: [endpoints, EndpointSlice, selector, k8s]
     each: >-
       kube_proxy.replaced_by == "" ? kube_proxy.empty
       : not_applicable(kube_proxy.replaced_by + " keeps Services in eBPF maps, which netdiag cannot read")
@@ -65,6 +70,10 @@ findings:
       name: name
       addresses: s.frontends
       client_pods: s.clients.take(10)
+    inspect:
+      - {run: "iptables-save | grep 'has no endpoints'", when: 'kube_proxy.mode == "iptables"'}
+      - {run: "ipvsadm -Ln", when: 'kube_proxy.mode == "ipvs"'}
+      - {run: "nft list map ip kube-proxy no-endpoint-services", when: 'kube_proxy.mode == "nftables"'}
     say: "Service {name} has no endpoints, so connections from {s.clients.take(3).join(\", \")} are refused"
     because: >-
       No ready pod matches the Service's selector, so kube-proxy rejects its connections. The workload is scaled to
@@ -88,6 +97,7 @@ findings:
 
   - id: service-wrong-target-port
     title: Service targets a closed port
+    keywords: [targetPort, k8s]
     each: >-
       kube_proxy.replaced_by == "" ? kube_proxy.endpoints
       : not_applicable(kube_proxy.replaced_by + " keeps Services in eBPF maps, which netdiag cannot read")
@@ -115,6 +125,8 @@ findings:
       listening_on: e.other_ports
       pod: e.pod
       addresses: e.frontends
+    inspect:
+      - {run: "ss -ltun", netns: e.netns}
     say: "{name} is sending clients to port {string(e.port)} of {e.pod}, where nothing is listening"
     because: >-
       {misconfigured ? "The " + field + " is not the port that the application listens on." : "The pod is an endpoint,
@@ -146,6 +158,7 @@ findings:
 
   - id: service-pod-on-loopback
     title: Pod is not listening on its pod IP
+    keywords: [localhost, loopback, k8s]
     each: >-
       kube_proxy.replaced_by == "" ? kube_proxy.endpoints
       : not_applicable(kube_proxy.replaced_by + " keeps Services in eBPF maps, which netdiag cannot read")
@@ -168,6 +181,8 @@ findings:
       listening_on: e.bound
       pod: e.pod
       name: name
+    inspect:
+      - {run: "ss -ltun", netns: e.netns}
     say: '{name} is sending clients to {e.pod}, which listens on port {string(e.port)} only at {e.bound.join(", ")}'
     because: >-
       Clients connect to the pod's IP address, but the application is not bound to it. {"0.0.0.0" in e.bound ? "This

@@ -6,6 +6,7 @@ probes: [links, kernel_log]
 findings:
   - id: link-flaps
     title: Link is flapping
+    keywords: [flapping, carrier, carrier_changes]
     each: links.links
     as: l
     let:
@@ -41,6 +42,8 @@ findings:
       speed_mbit: l.speed
       duplex: l.duplex
       master: l.master
+    inspect:
+      - run: "cat /sys/class/net/{l.name}/carrier_changes"
     say: >-
       {l.name} is flapping: {seen_now ? string(l.carrier_flaps) + " carrier changes during the check" : "the kernel
       logged link down " + string(written[0].count) + " times, most recently " +

@@ -18,6 +18,7 @@ probes: [listen_queues, tcp_ext, sysctl_net, netns]
 findings:
   - id: accept-queue-overflow
     title: Accept queue overflow
+    keywords: [somaxconn, backlog, listen queue, ListenOverflows]
     each: listen_queues.listeners
     as: q
     let:
@@ -77,6 +78,10 @@ findings:
       socket_unit: q.server.socket_unit
       drops_of_this_socket: q.drops
       client_pods: q.clients
+    inspect:
+      - {run: "ss -ltn sport = :{q.port}", netns: q.netns}
+      - {run: "nstat -asz TcpExtListenOverflows", netns: q.netns}
+      - {run: "sysctl net.core.somaxconn", netns: q.netns}
     say: >-
       {name} on {q.local} in {q.netns_label}: accept queue overflow at {q.send_q}, {about(dropped)} packets/s dropped
     because: >-
@@ -220,6 +225,7 @@ findings:
 
   - id: accept-queue-slow
     title: Clients are waiting to be accepted
+    keywords: [listen queue, slow accept]
     each: listen_queues.listeners
     as: q
     let:
@@ -250,6 +256,8 @@ findings:
       container: q.container
       pod: q.pod
       unit: q.unit
+    inspect:
+      - {run: "ss -ltn sport = :{q.port}", netns: q.netns}
     say: >-
       {q.process == "" ? "a process" : q.process} on {q.local} in {q.netns_label}: clients are waiting {about(q.wait)} s
       to be accepted, with {q.recv_q} in the queue
@@ -293,6 +301,7 @@ findings:
 
   - id: accept-queue-near-full
     title: Accept queue nearly full
+    keywords: [somaxconn, backlog, listen queue, Recv-Q]
     each: listen_queues.listeners
     as: q
     let:
@@ -317,6 +326,8 @@ findings:
       container: q.container
       pod: q.pod
       unit: q.unit
+    inspect:
+      - {run: "ss -ltn sport = :{q.port}", netns: q.netns}
     say: >-
       {q.process == "" ? "a process" : q.process} on {q.local} in {q.netns_label}: accept queue at
       {q.recv_q} of {q.send_q}
@@ -352,6 +363,7 @@ findings:
 
   - id: accept-queue-bursts
     title: Accept queue overflows in bursts
+    keywords: [somaxconn, backlog, listen queue, ListenOverflows]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -375,6 +387,9 @@ findings:
       listeners_that_ever_dropped: >-
         listen_queues.listeners.filter(q, q.netns == id && q.drops != null && q.drops > 0)
         .map(q, q.process + " " + q.local).tally().take(10)
+    inspect:
+      - {run: "nstat -asz TcpExtListenOverflows", netns: id}
+      - {run: "ss -ltn", netns: id}
     say: "{label}: {about(rate(id, \"ListenOverflows\"))} packets/s dropped at a full accept queue"
     because: >-
       A listener in this namespace is overflowing its accept queue. If no queue was full in any sample, the bursts are
@@ -402,6 +417,7 @@ findings:
 
   - id: backlog-capped
     title: Backlog capped
+    keywords: [somaxconn, backlog, listen queue]
     each: listen_queues.listeners
     as: q
     let:
@@ -425,6 +441,9 @@ findings:
       limited_by: 'capped ? "net.core.somaxconn" : "the backlog that the application passed to listen()"'
       namespace: q.netns_label
       process: q.process
+    inspect:
+      - {run: "ss -ltn sport = :{q.port}", netns: q.netns}
+      - {run: "sysctl net.core.somaxconn", netns: q.netns}
     say: >-
       {q.process == "" ? "a process" : q.process} on {q.local} in {q.netns_label}: queue limited to {q.send_q} by
       {capped ? "somaxconn" : "the application"} (somaxconn {somaxconn})
@@ -463,6 +482,7 @@ findings:
 
   - id: listen-drops
     title: SYNs dropped before the accept queue
+    keywords: [ListenDrops]
     traits: {layer: connection, rank: symptom}
     each: tcp_ext.namespaces
     as: [id, counters]
@@ -492,6 +512,8 @@ findings:
       syn_queue_full_cookies: delta(id, "TCPReqQFullDoCookies")
       syncookies: sysctl(id, "net.ipv4.tcp_syncookies")
       namespace: label
+    inspect:
+      - {run: "nstat -asz TcpExtListenDrops TcpExtListenOverflows TcpExtTCPReqQFullDrop", netns: id}
     say: "{label}: {beyond} SYNs were dropped for a reason other than an accept queue overflow"
     because: >-
       These drops are not accept queue overflows. The possible causes are a full SYN queue with SYN cookies off, low

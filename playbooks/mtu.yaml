@@ -6,6 +6,7 @@ probes: [tcp_retransmits, tcp_ext, sysctl_net, netns]
 findings:
   - id: pmtu-black-hole
     title: Path MTU black hole
+    keywords: [MTU, PMTUD, MSS, tcp_mtu_probing, blackhole]
     each: tcp_retransmits.paths
     as: p
     let:
@@ -47,6 +48,8 @@ findings:
       connections: hanging.map(c, c.local + " > " + c.peer + ", " + string(c.tries) + " retries").take(5)
       tcp_mtu_probing: probing
       namespace: p.netns_label
+    inspect:
+      - {run: "ss -tino | grep -A 1 -F -- {p.address}", netns: p.netns}
     say: >-
       {p.netns_label}: {p.size}-byte packets to {p.address} are being lost while small ones arrive; {hanging.size()}
       {hanging.size() == 1 ? "connection is" : "connections are"} stalled

@@ -13,6 +13,7 @@ probes: [kernel_tables, sysctl_net, netns]
 findings:
   - id: neighbour-table-overflow
     title: Neighbour table overflow
+    keywords: [ARP, ARP cache, neighbor table, gc_thresh, gc_thresh3]
     each: >-
       kernel_tables.machine ? kernel_tables.neighbours
       : not_applicable("machine-wide kernel tables are not visible in a container")
@@ -39,6 +40,8 @@ findings:
       entries: t.entries
       gc_thresh3: limit
       gc_thresh2: relaxed
+    inspect:
+      - run: 'ip -s ntable show name {family == "ipv6" ? "ndisc_cache" : "arp_cache"} | head -n 20'
     say: >-
       the {family} neighbour table is full: {t.entries} of {limit} entries in use, {t.delta["table_fulls"]} overflows
       during the check
@@ -83,6 +86,7 @@ findings:
 
   - id: neighbour-table-near-full
     title: Neighbour table is nearly full
+    keywords: [ARP, ARP cache, neighbor table, gc_thresh, gc_thresh3]
     each: >-
       kernel_tables.machine ? kernel_tables.neighbours
       : not_applicable("machine-wide kernel tables are not visible in a container")
@@ -99,6 +103,8 @@ findings:
       entries: t.entries
       gc_thresh3: limit
       filled: double(t.entries) / double(limit)
+    inspect:
+      - run: 'ip -s ntable show name {family == "ipv6" ? "ndisc_cache" : "arp_cache"} | head -n 20'
     say: the {family} neighbour table has {t.entries} of {limit} entries in use across all namespaces
     because: At the limit, packets to neighbours without an entry are dropped. All network namespaces share this limit.
     harm: >-

@@ -6,6 +6,7 @@ probes: [links, nics, kernel_tables, tcp_ext, netns, kernel_log]
 findings:
   - id: card-ring-full
     title: NIC receive ring is overflowing
+    keywords: [ring buffer, rx_missed_errors, rx_fifo_errors, overruns]
     each: links.links
     as: l
     let:
@@ -46,6 +47,9 @@ findings:
       interrupt_cpus: nics.nics[l.name].interrupt_cpus.take(16)
       driver: l.driver
       speed_mbit: l.speed
+    inspect:
+      - run: "ip -s -s link show dev {l.name}"
+      - run: "ethtool -g {l.name}"
     say: "{l.name} dropped {lost} received packets in {links.seconds} s ({percent} %) because its receive ring was full"
     because: >-
       Packets are arriving faster than the CPUs can take them from the NIC's receive ring, so the NIC drops them. These
@@ -81,6 +85,7 @@ findings:
 
   - id: one-cpu-receives
     title: One CPU is handling all received packets
+    keywords: [RSS, RPS, IRQ affinity, irqbalance, softirq]
     let:
       total: int(kernel_tables.cpus.map(c, c.processed).sum())
       busy: kernel_tables.cpus.filter(c, c.processed * 10 >= 8 * total).map(c, c.cpu)
@@ -104,6 +109,8 @@ findings:
         nics.nics.map(k, k + ": " + string(nics.nics[k].interrupts) + " IRQ(s) on CPU "
         + nics.nics[k].interrupt_cpus.map(c, string(c)).take(8).join(",")
         + (nics.nics[k].rps ? ", RPS on" : ", RPS off")).take(8)
+    inspect:
+      - run: "grep -E 'CPU|NET_RX' /proc/softirqs"
     say: >-
       CPU {busy[0]} is handling nearly all of {double(total) / kernel_tables.seconds} packets/s and is falling behind
       ({kernel_tables.cpus.size()} CPUs available)
@@ -136,6 +143,7 @@ findings:
 
   - id: received-packets-dropped
     title: Driver is dropping received packets
+    keywords: [rx_dropped, RX drops]
     each: links.links
     as: l
     let:
@@ -163,6 +171,8 @@ findings:
       dropped_per_second: rate
       received_per_second: double(received) / links.seconds
       driver: l.driver
+    inspect:
+      - run: "ip -s -s link show dev {l.name}"
     say: "{l.name} ({l.driver}) is dropping {rate} received packets/s before they reach a protocol (rx_dropped)"
     because: >-
       {full ? "This driver increments rx_dropped when it runs out of receive buffers. Its receive ring is too small, or
@@ -189,6 +199,7 @@ findings:
 
   - id: frames-damaged
     title: Frames are arriving corrupted
+    keywords: [CRC, FCS, rx_errors, cable]
     each: links.links
     as: l
     let:
@@ -220,6 +231,8 @@ findings:
       speed_mbit: l.speed
       duplex: l.duplex
       driver: l.driver
+    inspect:
+      - run: "ip -s -s link show dev {l.name}"
     say: "{l.name} received {damaged} corrupted frames and {received} good ones in {links.seconds} s"
     because: >-
       The NIC discards frames that fail the CRC check. Common causes are a damaged cable or dirty fibre, a failing
@@ -247,6 +260,7 @@ findings:
 
   - id: frames-too-long
     title: Frames exceed the NIC's MTU
+    keywords: [MTU, jumbo frames, giants, rx_length_errors]
     each: links.links
     as: l
     let:
@@ -268,6 +282,8 @@ findings:
       refused_per_second: rate
       mtu: l.mtu
       driver: l.driver
+    inspect:
+      - run: "ip -s -s link show dev {l.name}"
     say: "{l.name} dropped {refused} frames with length errors in {links.seconds} s (MTU {l.mtu})"
     because: >-
       Another host on the network is probably sending jumbo frames that exceed this NIC's MTU of {l.mtu}. The NIC drops
@@ -291,6 +307,7 @@ findings:
 
   - id: packets-not-sent
     title: Interface has transmit errors
+    keywords: [tx_errors, collisions]
     traits: {layer: route, rank: symptom}
     each: links.links
     as: l
@@ -320,6 +337,8 @@ findings:
       physical: l.physical
       kind: l.kind
       driver: l.driver
+    inspect:
+      - run: "ip -s -s link show dev {l.name}"
     say: "{l.name} failed to send {failed} packets and sent {sent} in {links.seconds} s"
     because: >-
       {l.physical ? "The NIC could not transmit packets. The counter does not show why: possible causes are a brief loss
@@ -348,6 +367,7 @@ findings:
 
   - id: card-linked-slowly
     title: NIC is running below its maximum speed
+    keywords: [link speed, autonegotiation, duplex]
     each: links.links
     as: l
     let:
@@ -380,6 +400,8 @@ findings:
       card_can_mbit: able
       other_end_can_mbit: partner
       driver: l.driver
+    inspect:
+      - run: "ethtool {l.name}"
     say: "{l.name} is running at {l.speed} Mbit/s, {l.duplex} duplex"
     because: >-
       {l.duplex == "half" ? "At half duplex, only one end can send at a time. Usually the other end is fixed at full
@@ -413,6 +435,7 @@ findings:
 
   - id: card-slower-than-peers
     title: Link speed is lower than on other hosts
+    keywords: [link speed]
     each: links.links
     as: l
     across: [links]
@@ -437,6 +460,8 @@ findings:
       faster_hosts: faster.map(o, o.host).take(10)
       hosts_compared: peers.size()
       driver: l.driver
+    inspect:
+      - run: "ethtool {l.name}"
     say: "{l.name} is running at {l.speed} Mbit/s; {faster.size()} of {peers.size()} hosts with the same NIC are faster"
     because: >-
       On this host, the NIC is connected to a slower switch port, or a faulty cable or transceiver has forced a lower speed.
@@ -458,6 +483,7 @@ findings:
 
   - id: cloud-limit-reached
     title: Cloud network limit is exceeded
+    keywords: [ENA, AWS, allowance exceeded]
     each: links.links
     as: l
     let:
@@ -494,6 +520,8 @@ findings:
       connections_left: >-
         "conntrack_allowance_available" in l.value ? string(l.value["conntrack_allowance_available"]) : "not reported"
       driver: l.driver
+    inspect:
+      - run: "ethtool -S {l.name} | grep allowance"
     say: >-
       {l.name}: the cloud provider delayed or dropped {held} packets in {links.seconds} s ({over.take(4).join(", ")})
     because: >-
@@ -529,6 +557,7 @@ findings:
 
   - id: checksums-wrong
     title: Packets have bad checksums
+    keywords: [checksum, InCsumErrors, offload]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -561,6 +590,8 @@ findings:
       received: received
       tunnels: tunnels.take(5)
       namespace: label
+    inspect:
+      - {run: "nstat -asz '*InCsumErrors'", netns: id}
     say: "{label}: {wrong} packets dropped for bad checksums in {tcp_ext.seconds} s, against {received} received"
     because: >-
       The usual cause is broken checksum offload on the sender. Its kernel leaves the checksum to the NIC, but the NIC
@@ -589,6 +620,7 @@ findings:
 
   - id: link-saturated
     title: Link is saturated
+    keywords: [bandwidth, saturation, utilization]
     each: links.links
     as: l
     let:
@@ -606,7 +638,11 @@ findings:
     evidence:
       sent_mbit: outward
       received_mbit: inward
+      sample_seconds: links.seconds
       speed_mbit: l.speed
+    inspect:
+      - run: "ip -s link show dev {l.name}"
+      - run: "ethtool {l.name}"
     say: '{l.name} is {outward >= inward ? "sending" : "receiving"} {most} Mbit/s on a {l.speed} Mbit/s link'
     because: >-
       The link is at capacity, so additional traffic is queued or dropped. A backup, a file copy or one busy client can
@@ -615,8 +651,8 @@ findings:
     relief: "{l.name} has spare capacity again"
     short: The link is saturated.
     units:
-      sent_mbit: {label: Sent, unit: Mbit/s}
-      received_mbit: {label: Received, unit: Mbit/s}
+      sent_mbit: {label: Sent, unit: Mbit/s, over: sample_seconds}
+      received_mbit: {label: Received, unit: Mbit/s, over: sample_seconds}
       speed_mbit: {label: Link speed, unit: Mbit/s}
     by_hand:
       - say: Find the connections with the highest delivery_rate
@@ -632,6 +668,7 @@ findings:
 
   - id: sent-packets-dropped
     title: Interface is dropping outgoing packets
+    keywords: [tx_dropped, TX drops]
     each: links.links
     as: l
     let:
@@ -659,6 +696,8 @@ findings:
       sent_per_second: double(sent) / links.seconds
       driver: l.driver
       kind: l.kind
+    inspect:
+      - run: "ip -s -s link show dev {l.name}"
     say: "{l.name} dropped {dropped} outgoing packets and sent {sent} in {links.seconds} s"
     because: >-
       {l.physical ? "The NIC's transmit ring is full, or the driver is out of memory. The link is too slow for the load,
@@ -687,6 +726,7 @@ findings:
 
   - id: card-takes-everything
     title: NIC is in promiscuous mode
+    keywords: [promiscuous, promisc, promiscuous mode, sniffer]
     each: links.links
     as: l
     let:
@@ -699,6 +739,8 @@ findings:
     evidence:
       since_seconds: said.map(e, e.last_seconds_ago).take(1)
       driver: l.driver
+    inspect:
+      - run: "ip -d link show dev {l.name}"
     say: "{l.name} is in promiscuous mode, so it also accepts packets for other hosts"
     because: >-
       A packet capture is running, a virtual interface with its own MAC address uses the NIC, or the mode was enabled

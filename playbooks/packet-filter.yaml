@@ -6,6 +6,7 @@ probes: [packet_filter, tcp_ext, tcp_retransmits, listen_queues, netns]
 findings:
   - id: forwarded-packets-filtered
     title: Firewall is blocking pod or container traffic
+    keywords: [firewall, iptables, nftables, FORWARD chain, NetworkPolicy]
     traits: {layer: firewall, rank: symptom}
     each: packet_filter.denials
     as: d
@@ -53,6 +54,9 @@ findings:
       chain: {label: Table and chain}
       shown_by: {label: Tool}
       cut_off: {label: Affected}
+    inspect:
+      - {run: "nft list ruleset", when: 'd.tool == "nft"'}
+      - {run: "{d.tool} -t {d.table} -vnL {d.chain}", when: 'd.tool != "nft"'}
     say: >-
       the firewall is {d.rejects ? "rejecting" : "dropping"} forwarded packets{d.packets == null ? "" : " (" +
       string(d.packets) + " in " + string(packet_filter.seconds) + " s)"}: {d.rule} in {d.table} {d.chain};
@@ -84,6 +88,7 @@ findings:
 
   - id: forwarded-port-filtered
     title: Firewall is blocking a forwarded port
+    keywords: [firewall, iptables, nftables, DNAT]
     each: packet_filter.blocked_forwards
     as: b
     let:
@@ -113,6 +118,9 @@ findings:
       rule: {label: Rule}
       chain: {label: Table and chain}
       nat_rule: {label: NAT rule}
+    inspect:
+      - run: "iptables-save -c"
+      - run: "nft list ruleset"
     say: >-
       the firewall is {verb} connections that NAT forwards {b.container == "" ? "" : "from published port " + published
       + " "}to {server}: {b.rule} in {b.table} {b.chain}
@@ -154,6 +162,7 @@ findings:
 
   - id: bridged-frames-filtered
     title: Firewall is dropping bridged traffic
+    keywords: [firewall, br_netfilter, bridge-nf-call-iptables]
     each: packet_filter.denials
     as: d
     let:
@@ -176,6 +185,9 @@ findings:
       denied: {label: Denied packets, proves: true}
       rule: {label: Rule}
       chain: {label: Table and chain}
+    inspect:
+      - {run: "nft list ruleset", when: 'd.tool == "nft"'}
+      - {run: "{d.tool} -t {d.table} -vnL {d.chain}", when: 'd.tool != "nft"'}
     say: "the firewall is dropping bridged frames on {bridge} (br_netfilter): {d.rule} in {d.table} {d.chain}"
     because: >-
       Frames are entering the bridge and not leaving it, and the chain's policy is counting more drops than the IP layer.
@@ -191,6 +203,7 @@ findings:
 
   - id: listener-filtered
     title: Firewall is blocking local clients of a listener
+    keywords: [firewall, iptables, nftables]
     traits: {layer: firewall, rank: symptom}
     each: tcp_retransmits.connections
     as: c
@@ -231,6 +244,9 @@ findings:
       rule: {label: Rule}
       chain: {label: Table and chain}
       process: {label: Server}
+    inspect:
+      - run: "iptables-save -c"
+      - run: "nft list ruleset"
     say: >-
       {c.netns_label} is getting no response from {c.peer}, where {process} is listening: the firewall is denying
       incoming packets ({denying[0].rule} in {denying[0].table} {denying[0].chain})
@@ -253,6 +269,7 @@ findings:
 
   - id: listener-filtered-for-others
     title: Firewall is blocking connections from other hosts
+    keywords: [firewall, iptables, nftables, ufw, firewalld]
     traits: {layer: firewall, rank: symptom}
     each: packet_filter.denials
     as: d
@@ -295,6 +312,9 @@ findings:
     units:
       denied: {label: Denied packets, proves: true}
       clients: {label: Affected hosts}
+    inspect:
+      - {run: "nft list ruleset", when: 'd.tool == "nft"'}
+      - {run: "{d.tool} -t {d.table} -vnL {d.chain}", when: 'd.tool != "nft"'}
     say: >-
       {clients.take(3).join(", ")} {size(clients) == 1 ? "is" : "are"} getting no response from a listener on this host,
       and the firewall is denying packets: {d.rule} in {d.table} {d.chain}
@@ -315,6 +335,7 @@ findings:
 
   - id: listener-rate-limited
     title: A firewall rate limit is denying connections to a listener
+    keywords: [firewall, rate limit, connlimit, hashlimit]
     each: packet_filter.blocked
     as: b
     let:
@@ -341,6 +362,9 @@ findings:
       rule: {label: Rule}
       chain: {label: Table and chain}
       clients: {label: Clients above the limit}
+    inspect:
+      - run: "iptables-save -c"
+      - run: "nft list ruleset"
     say: >-
       a rate limit{rate} is {verb} connections{clients} to port {string(b.port)}{b.process == "" ? "" : " (" + b.process
       + ")"}: {b.rule} in {b.chain}
@@ -359,6 +383,7 @@ findings:
 
   - id: virtual-address-filtered
     title: keepalived's firewall rule is dropping traffic to a virtual address
+    keywords: [firewall, vrrp_strict, VIP]
     each: packet_filter.blocked.filter(b, !b.limited).map(b, b.address).distinct()
     as: address
     let:
@@ -378,6 +403,9 @@ findings:
       lost: {label: Lost packets, proves: true}
       rule: {label: Rule}
       chain: {label: Table and chain}
+    inspect:
+      - run: "iptables-save -c"
+      - run: "nft list ruleset"
     say: >-
       keepalived's firewall rule is dropping all traffic to the virtual address {address}, where this host listens on
       port {ports}: {blocked[0].rule} in {blocked[0].chain}
@@ -397,6 +425,7 @@ findings:
 
   - id: own-traffic-filtered
     title: Firewall is blocking local or internal traffic
+    keywords: [firewall, iptables, nftables, fail2ban]
     each: packet_filter.denials
     as: d
     let:
@@ -431,6 +460,9 @@ findings:
       denied: {label: Denied packets, proves: true}
       rule: {label: Rule}
       chain: {label: Table and chain}
+    inspect:
+      - {run: "nft list ruleset", when: 'd.tool == "nft"'}
+      - {run: "{d.tool} -t {d.table} -vnL {d.chain}", when: 'd.tool != "nft"'}
     say: >-
       {d.service != "" ? "Service " + d.service + " has no endpoints, so kube-proxy is " + verb + " connections to it" :
       "the firewall" + (d.owner == "" ? "" : " (" + d.owner + ")") + " is " + verb + " " + what + ": " + d.rule + " in "
@@ -464,6 +496,7 @@ findings:
 
   - id: answers-filtered
     title: Firewall is dropping replies to outgoing connections
+    keywords: [firewall, return traffic, stateless firewall]
     traits: {layer: firewall, rank: symptom}
     let:
       host: netns.namespaces.filter(k, netns.namespaces[k].host)[0]
@@ -495,6 +528,9 @@ findings:
       denied: {label: Denied packets, proves: true}
       rule: {label: Rule}
       chain: {label: Table and chain}
+    inspect:
+      - run: "iptables-save -c"
+      - run: "nft list ruleset"
     say: >-
       outgoing connections are getting no reply, and the firewall is dropping incoming packets ({denying[0].rule} in
       {denying[0].table} {denying[0].chain}) with no rule that accepts established connections
@@ -515,6 +551,7 @@ findings:
 
   - id: packets-filtered
     title: Firewall is denying packets
+    keywords: [firewall, iptables, nftables]
     let:
       denying: packet_filter.denials.filter(d, d.packets != null)
       total: denying.map(d, d.packets).sum()
@@ -539,6 +576,9 @@ findings:
     units:
       denied_per_second: {label: Denied, unit: packets/s}
       rules: {label: Busiest rules}
+    inspect:
+      - run: "iptables-save -c"
+      - run: "nft list ruleset"
     say: >-
       the firewall denied {total} packets in {packet_filter.seconds} s, mostly with {denying[0].rule} in
       {denying[0].table} {denying[0].chain}

@@ -12,6 +12,7 @@ probes: [route_rules, routes, netns]
 findings:
   - id: rule-without-routes
     title: Routing rule points to an empty table
+    keywords: [policy routing, ip rule]
     each: route_rules.rules
     as: r
     let:
@@ -43,6 +44,9 @@ findings:
       interface: {label: Interface with the source address}
       leaves_by: {label: Outgoing interface}
       priority: {label: Rule priority}
+    inspect:
+      - run: 'ip {r.family == "ipv6" ? "-6" : "-4"} rule show'
+      - run: 'ip {r.family == "ipv6" ? "-6" : "-4"} route show table {r.table}'
     say: >-
       the rule "{r.selector}" points to routing table {r.table}, which is empty: packets leave through {way}{way ==
       r.interface ? " either way" : " instead of " + r.interface}
@@ -67,6 +71,7 @@ findings:
 
   - id: rule-missing
     title: Host lacks a routing rule that similar hosts have
+    keywords: [policy routing, ip rule]
     across: [route_rules]
     match: 'route_rules.read ? ["rules"] : []'  # matches every host in the group
     let:
@@ -99,6 +104,9 @@ findings:
       tables: {label: Tables without a rule}
       rule_of_others: {label: Rule on other hosts}
       hosts_that_have_it: {label: Hosts with the rule}
+    inspect:
+      - run: "ip -4 rule show"
+      - run: "ip -6 rule show"
     say: "all {size(known)} similar hosts have routing rules that this one lacks: {rules}"
     because: >-
       Policy routing rules can be lost when a network service restarts or an interface is recreated. Packets that should

@@ -13,6 +13,7 @@ probes: [ports, sockstat, ipvs, netns, sysctl_net]
 findings:
   - id: ephemeral-ports-exhausted
     title: Ephemeral port exhaustion
+    keywords: [EADDRNOTAVAIL, ip_local_port_range, port exhaustion, ephemeral ports]
     each: ports.groups
     as: g
     let:
@@ -39,6 +40,9 @@ findings:
       port_range: string(range.low) + " " + string(range.high)
       tcp_tw_reuse: range.tw_reuse
       namespace: g.netns_label
+    inspect:
+      - {run: "ss -Htan dst {g.remote} | wc -l", netns: g.netns}
+      - {run: "sysctl net.ipv4.ip_local_port_range", netns: g.netns}
     say: >-
       {g.netns_label}: {g.blocked} of {g.usable} ephemeral ports are in use from {g.local} to {g.remote}
       ({g.established} established, {g.time_wait} TIME_WAIT{g.close_wait > 0 ? ", " + string(g.close_wait) + "
@@ -110,6 +114,7 @@ findings:
 
   - id: ports-bound-before-connect
     title: Port exhaustion from bind() before connect()
+    keywords: [EADDRINUSE, IP_BIND_ADDRESS_NO_PORT, port exhaustion]
     each: ports.sources
     as: s
     let:
@@ -140,6 +145,9 @@ findings:
       time_wait: s.time_wait
       port_range: string(range.low) + " " + string(range.high)
       namespace: s.netns_label
+    inspect:
+      - {run: "ss -Htan src {source} | wc -l", netns: s.netns}
+      - {run: "sysctl net.ipv4.ip_local_port_range", netns: s.netns}
     say: >-
       {s.netns_label}: {s.taken} of {s.usable} ephemeral ports on {s.local} are in use by {s.connections} connections to
       {s.destinations} destinations, and almost none is shared
@@ -193,6 +201,7 @@ findings:
 
   - id: time-wait-heavy
     title: Many connections in TIME_WAIT
+    keywords: [TIME_WAIT, tcp_tw_reuse]
     each: netns.namespaces
     as: [id, space]
     let:
@@ -217,6 +226,8 @@ findings:
       tcp_max_tw_buckets: sysctl(id, "net.ipv4.tcp_max_tw_buckets")
       tcp_tw_reuse: sysctl(id, "net.ipv4.tcp_tw_reuse")
       namespace: space.label
+    inspect:
+      - {run: "ss -Htn state time-wait | wc -l", netns: id}
     say: >-
       {space.label}: {sockets} sockets{entries > 0 ? " and " + string(entries) + " IPVS entries" : ""} in TIME_WAIT
     because: >-

@@ -10,6 +10,7 @@ probes: [programs]
 findings:
   - id: program-missing
     title: Expected program is not running
+    keywords: [process down, not running]
     each: expect.programs
     as: name
     # The kernel truncates a script's name to 15 characters.
@@ -20,6 +21,8 @@ findings:
     scope: {program: name}
     evidence:
       running: programs.running.filter(p, p.container == "" && p.pod == "").map(p, p.processes).sum()
+    inspect:
+      - run: "ps -eo pid,user,comm | grep -F -- {name}"
     say: "{name} is not running"
     because: >-
       The inventory expects {name} to be running on this host, but no matching process or service was found. The
@@ -44,6 +47,7 @@ findings:
 
   - id: program-file-limit
     title: File descriptor limit is too low
+    keywords: [ulimit, nofile, LimitNOFILE]
     each: expect.open_files
     as: [name, files]
     let:
@@ -60,6 +64,8 @@ findings:
       user: low[0].user
       running_seconds: low[0].seconds
       newest_seconds: low[0].newest
+    inspect:
+      - run: "prlimit --pid {low[0].pid} --nofile"
     say: "{name} has a limit of {low[0].open_files} file descriptors, but the inventory expects {files}"
     because: >-
       Each connection uses a file descriptor. At the limit (RLIMIT_NOFILE), accept() fails with "Too many open files".

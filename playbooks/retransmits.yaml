@@ -13,6 +13,7 @@ probes: [tcp_ext, tcp_retransmits, netns]
 findings:
   - id: retransmission-spike
     title: High retransmission rate
+    keywords: [retransmits, retransmissions, packet loss, RetransSegs]
     traits: {layer: connection, rank: symptom}
     each: tcp_ext.namespaces
     as: [id, counters]
@@ -59,6 +60,8 @@ findings:
         here.map(c, c.local + " > " + c.peer + ", retries " + string(c.tries) + ", retransmitted " +
         string(c.resent)).take(10)
       namespace: label
+    inspect:
+      - {run: "nstat -asz TcpRetransSegs TcpOutSegs", netns: id}
     say: "{label}: {percent}% of segments were retransmitted ({again} of {sent})"
     because: >-
       Segments or their ACKs are being lost. If one peer stands out in the evidence, check the path to it. If all peers
@@ -93,6 +96,7 @@ findings:
 
   - id: syn-retransmits
     title: SYNs are being retransmitted
+    keywords: [retransmits, TCPSynRetrans, connect timeout]
     traits: {layer: connection, rank: symptom}
     each: tcp_ext.namespaces
     as: [id, counters]
@@ -119,6 +123,8 @@ findings:
       accepted: delta(id, "PassiveOpens")
       towards: opening.map(c, c.peer).tally().take(10)
       namespace: label
+    inspect:
+      - {run: "nstat -asz TcpExtTCPSynRetrans TcpActiveOpens TcpPassiveOpens", netns: id}
     say: '{label}: {rate(id, "TCPSynRetrans")} SYNs and SYN-ACKs are being retransmitted per second'
     because: >-
       TCPSynRetrans does not show which connections are affected or why, and port scans also increase it.
@@ -147,6 +153,7 @@ findings:
 
   - id: socket-backlog-drops
     title: Socket backlog drops
+    keywords: [TCPBacklogDrop, tcp_rmem]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -165,6 +172,8 @@ findings:
       dropped_per_second: rate(id, "TCPBacklogDrop")
       dropped: delta(id, "TCPBacklogDrop")
       namespace: label
+    inspect:
+      - {run: "nstat -asz TcpExtTCPBacklogDrop", netns: id}
     say: '{label}: {rate(id, "TCPBacklogDrop")} segments/s are being dropped at locked sockets (TCPBacklogDrop)'
     because: >-
       While a process holds a socket's lock, for example during a long send or receive, incoming segments wait in the
@@ -192,6 +201,7 @@ findings:
 
   - id: receiver-stalls
     title: Slow readers (zero window)
+    keywords: [zero window, slow consumer]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -206,6 +216,8 @@ findings:
       opened_per_second: rate(id, "TCPFromZeroWindowAdv")
       dropped_per_second: rate(id, "TCPZeroWindowDrop")
       namespace: label
+    inspect:
+      - {run: "nstat -asz TcpExtTCPToZeroWindowAdv TcpExtTCPZeroWindowDrop", netns: id}
     say: '{label}: receive windows are closing {rate(id, "TCPToZeroWindowAdv")} times per second'
     because: >-
       Processes in this namespace are reading more slowly than their peers send, so TCP advertises a zero window to

@@ -12,6 +12,7 @@ probes: [routes, tcp_ext, netns]
 findings:
   - id: no-route
     title: No IPv4 route
+    keywords: [ENETUNREACH, network is unreachable, default route]
     traits: {layer: route, rank: symptom}
     each: tcp_ext.namespaces
     as: [id, counters]
@@ -42,6 +43,9 @@ findings:
       interfaces_with_routes: table.interfaces.take(10)
       unreachable_on_purpose: table.refused.take(10)
       namespace: label
+    inspect:
+      - {run: "nstat -asz IpOutNoRoutes", netns: id}
+      - {run: "ip -4 route show", netns: id}
     say: >-
       {label}: {rate(id, "IpOutNoRoutes")} IPv4 packets/s have no route{lost ? ", and there is no default route" : ""}
     because: >-
@@ -83,6 +87,7 @@ findings:
 
   - id: no-route-ipv6
     title: No IPv6 route
+    keywords: [ENETUNREACH, network is unreachable, default route]
     traits: {layer: route, rank: symptom}
     each: tcp_ext.namespaces
     as: [id, counters]
@@ -111,6 +116,9 @@ findings:
       of_others_per_second: 'rate(id, "Ip6InNoRoutes")'
       default_routes: 'table.default6.map(r, (r.gateway == "" ? "on link" : r.gateway) + " " + r.interface).take(5)'
       namespace: label
+    inspect:
+      - {run: "nstat -asz Ip6OutNoRoutes", netns: id}
+      - {run: "ip -6 route show", netns: id}
     say: '{label}: {rate(id, "Ip6OutNoRoutes")} IPv6 packets/s have no route'
     because: >-
       {table.default6.size() > 0 ? "There is an IPv6 default route, so a policy rule or another routing table must be overriding it." : cut_off ? "This network is IPv6-only and has no default route. Router advertisements may
@@ -142,6 +150,7 @@ findings:
 
   - id: no-route-to-forward
     title: No route for forwarded packets
+    keywords: [InNoRoutes]
     traits: {layer: route, rank: symptom}
     each: tcp_ext.namespaces
     as: [id, counters]
@@ -168,6 +177,8 @@ findings:
       dropped_per_second: lost
       forwarded: 'delta(id, four ? "IpForwDatagrams" : "Ip6OutForwDatagrams")'
       namespace: label
+    inspect:
+      - {run: "nstat -asz IpExtInNoRoutes Ip6InNoRoutes", netns: id}
     say: '{label}: {lost} {four ? "IPv4" : "IPv6"} packets/s cannot be forwarded because they have no route'
     because: >-
       Other hosts are sending packets through this one to networks that it has no route to. The destination may be a pod
@@ -194,6 +205,7 @@ findings:
 
   - id: packets-too-large
     title: IPv4 packets exceed the path MTU
+    keywords: [MTU, FragFails, fragmentation, EMSGSIZE]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -213,6 +225,8 @@ findings:
       refused_per_second: rate(id, "IpFragFails")
       fragments_made: delta(id, "IpFragCreates")
       namespace: label
+    inspect:
+      - {run: "nstat -asz IpFragFails", netns: id}
     say: '{label}: {rate(id, "IpFragFails")} packets/s exceed the MTU and cannot be fragmented'
     because: >-
       These packets have the Don't Fragment flag set and are larger than the next link's MTU. The sender gets an ICMP
@@ -239,6 +253,7 @@ findings:
 
   - id: ip-fragments-lost
     title: IPv4 fragment reassembly is failing
+    keywords: [ReasmFails, fragmentation, ipfrag_high_thresh]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -260,6 +275,8 @@ findings:
       timeouts: delta(id, "IpReasmTimeout")
       arrived: delta(id, "IpReasmReqds")
       namespace: label
+    inspect:
+      - {run: "nstat -asz 'IpReasm*'", netns: id}
     say: "{label}: {lost} packets/s could not be reassembled from their fragments"
     because: >-
       Large UDP packets (DNS, NFS, tunnels) are fragmented, and losing one fragment loses the whole packet. Either
@@ -287,6 +304,7 @@ findings:
 
   - id: ipv6-packets-lost
     title: Large IPv6 packets are being lost
+    keywords: [MTU, fragmentation, packet too big]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -312,6 +330,8 @@ findings:
       timeouts: delta(id, "Ip6ReasmTimeout")
       arrived: delta(id, "Ip6ReasmReqds")
       namespace: label
+    inspect:
+      - {run: "nstat -asz Ip6FragFails Ip6InTooBigErrors Ip6ReasmFails", netns: id}
     say: >-
       {label}: {most} IPv6 packets/s {large >= pieces ? "exceed the MTU" : "could not be reassembled from their
       fragments"}

@@ -7,6 +7,7 @@ probes: [rp_filter, tcp_ext, netns, sysctl_net]
 findings:
   - id: rp-filter-drops
     title: Strict reverse path filter is dropping packets
+    keywords: [rp_filter, RPF, asymmetric routing]
     traits: {layer: route, rank: symptom}
     each: tcp_ext.namespaces
     as: [id, counters]
@@ -40,6 +41,9 @@ findings:
       rp_filter_all: filter.all
       strict_interfaces: strict.take(20)
       namespace: label
+    inspect:
+      - {run: "nstat -asz TcpExtIPReversePathFilter", netns: id}
+      - {run: 'sysctl -a -r ''\.rp_filter$''', netns: id}
     say: >-
       {label}: the strict reverse path filter is dropping {rate(id, "IPReversePathFilter")} packets/s (rp_filter=1 on
       {strict.take(5).join(", ")})
@@ -95,6 +99,7 @@ findings:
 
   - id: rp-filter-unroutable
     title: Packets are arriving from unroutable sources
+    keywords: [rp_filter, RPF, spoofing]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -115,6 +120,9 @@ findings:
       rp_filter_all: filter.all
       loose_interfaces: filter.loose.take(20)
       namespace: label
+    inspect:
+      - {run: "nstat -asz TcpExtIPReversePathFilter", netns: id}
+      - {run: "ip -4 route show", netns: id}
     say: >-
       {label}: the reverse path filter is dropping {rate(id, "IPReversePathFilter")} packets/s from sources that have no
       route

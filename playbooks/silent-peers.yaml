@@ -18,6 +18,7 @@ probes: [silent_peers, netns]
 findings:
   - id: peer-silent
     title: Server is not responding
+    keywords: [SYN_SENT, connect timeout, ETIMEDOUT]
     each: silent_peers.peers
     as: p
     let:
@@ -38,6 +39,8 @@ findings:
       connects: p.connects
       example: p.local
       namespace: p.netns_label
+    inspect:
+      - {run: "ss -tno dst {server}", netns: p.netns}
     say: >-
       {p.netns_label}: {server} has acknowledged nothing for {p.seconds} s; {hanging} {hanging == 1 ? "connection is" :
       "connections are"} hanging

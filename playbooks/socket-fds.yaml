@@ -12,6 +12,7 @@ probes: [socket_fds, left_open]
 findings:
   - id: close-wait-leak
     title: CLOSE_WAIT leak
+    keywords: [CLOSE_WAIT, socket leak, fd leak]
     each: socket_fds.processes
     as: p
     let:
@@ -45,6 +46,8 @@ findings:
       unit: p.unit
       top_holders: >-
         socket_fds.processes.map(o, o.process + "[" + string(o.pid) + "] " + string(o.sockets)).take(5)
+    inspect:
+      - {run: "ss -Htnp state close-wait | grep -cw pid={p.pid}", netns: p.netns}
     say: "{p.process}[{p.pid}] in {p.netns_label} has {waiting} of its {p.sockets} sockets in CLOSE_WAIT"
     because: >-
       The peers have closed these connections, but the process has not. The usual cause is a missing close() on an error
@@ -58,7 +61,7 @@ findings:
     units:
       close_wait: {label: In CLOSE_WAIT, unit: sockets}
       oldest_seconds: {label: Age of the oldest, unit: seconds}
-      gathered_per_hour: {label: Leak rate, unit: per hour}
+      gathered_per_hour: {label: Leak rate, unit: per hour, over: running_for_seconds}
       sockets: {label: Total sockets}
       fd_limit: {label: Limit, unit: file descriptors}
       established: {label: Established, unit: connections}
@@ -113,6 +116,7 @@ findings:
 
   - id: tcp-socket-leak
     title: Leak of disconnected sockets
+    keywords: [socket leak, fd leak]
     each: socket_fds.processes
     as: p
     let:
@@ -143,6 +147,8 @@ findings:
       unit: p.unit
       top_holders: >-
         socket_fds.processes.map(o, o.process + "[" + string(o.pid) + "] " + string(o.sockets)).take(5)
+    inspect:
+      - run: "lsof -nP -p {p.pid} | grep -c 'protocol: TCP'"
     say: "{p.process}[{p.pid}] in {p.netns_label} has {p.detached} disconnected sockets, out of {p.sockets}"
     because: >-
       These connections were reset, timed out or never established, and the process did not close their file
@@ -155,7 +161,7 @@ findings:
       string(p.descriptors) + " of " + string(p.fd_limit) + " file descriptors" : ""}.
     units:
       detached: {label: Disconnected, unit: sockets}
-      gathered_per_hour: {label: Leak rate, unit: per hour}
+      gathered_per_hour: {label: Leak rate, unit: per hour, over: running_for_seconds}
       sockets: {label: Total sockets}
       fd_limit: {label: Limit, unit: file descriptors}
       established: {label: Established, unit: connections}
@@ -208,6 +214,7 @@ findings:
 
   - id: fd-near-limit
     title: File descriptors near the limit
+    keywords: [EMFILE, too many open files, ulimit, nofile, fd]
     each: socket_fds.processes
     as: p
     let:
@@ -231,6 +238,9 @@ findings:
       container: p.container
       pod: p.pod
       unit: p.unit
+    inspect:
+      - run: "ls /proc/{p.pid}/fd | wc -l"
+      - run: "prlimit --pid {p.pid} --nofile"
     say: >-
       {p.process}[{p.pid}] in {p.netns_label} is using {p.descriptors} of {p.fd_limit} file descriptors ({p.sockets}
       sockets)

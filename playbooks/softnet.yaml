@@ -12,6 +12,7 @@ probes: [kernel_tables, sysctl_net, netns]
 findings:
   - id: softnet-drops
     title: Softnet backlog drops
+    keywords: [netdev_max_backlog, softnet_stat, softirq]
     let:
       host: netns.namespaces.filter(k, netns.namespaces[k].host)[0]
       backlog: int(sysctl(host, "net.core.netdev_max_backlog"))
@@ -41,6 +42,9 @@ findings:
       cpus_that_drop: droppers.take(16)
       cpus: kernel_tables.cpus.size()
       netdev_max_backlog: backlog
+    inspect:
+      - run: "cat /proc/net/softnet_stat"
+      - run: "sysctl net.core.netdev_max_backlog"
     say: >-
       {dropped} of {dropped + processed} received packets were dropped in the backlog queues of {droppers.size()} of
       {kernel_tables.cpus.size()} CPUs
@@ -85,6 +89,7 @@ findings:
 
   - id: softnet-squeezed
     title: Receive budget exhausted (time_squeeze)
+    keywords: [netdev_budget, time_squeeze, softnet_stat, softirq, NAPI]
     let:
       host: netns.namespaces.filter(k, netns.namespaces[k].host)[0]
       budget: int(sysctl(host, "net.core.netdev_budget"))
@@ -109,6 +114,9 @@ findings:
       squeezed_per_thousand: double(squeezed) * 1000.0 / double(processed)
       cpus_squeezed: kernel_tables.cpus.filter(c, c.squeezed > 0).map(c, c.cpu).take(16)
       netdev_budget: budget
+    inspect:
+      - run: "cat /proc/net/softnet_stat"
+      - run: "sysctl net.core.netdev_budget"
     say: CPUs ran out of receive budget {squeezed} times while processing {processed} packets
     because: >-
       In one polling cycle, a CPU processes at most {budget} packets (netdev_budget) and runs for at most

@@ -12,6 +12,7 @@ probes: [tcp_ext, listen_queues, sysctl_net, netns]
 findings:
   - id: syn-queue-full
     title: SYN queue overflow
+    keywords: [SYN flood, tcp_max_syn_backlog, SYN_RECV, half-open]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -42,6 +43,9 @@ findings:
         listen_queues.listeners.filter(q, q.netns == id && q.send_q <= 512)
         .map(q, q.process + " " + q.local + " " + string(q.send_q)).tally().take(5)
       namespace: label
+    inspect:
+      - {run: "nstat -asz TcpExtTCPReqQFullDrop", netns: id}
+      - {run: "sysctl net.ipv4.tcp_syncookies", netns: id}
     say: "{label}: the SYN queue is full, and {beyond} SYNs were dropped during the check (tcp_syncookies={cookies})"
     because: >-
       Handshakes are starting faster than they complete, because of a SYN flood from spoofed addresses or because
@@ -91,6 +95,7 @@ findings:
 
   - id: syn-cookies-sent
     title: SYN cookies sent
+    keywords: [SYN flood, syncookies, tcp_syncookies]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -124,6 +129,8 @@ findings:
         listen_queues.listeners.filter(q, q.netns == id)
         .map(q, q.process + " " + q.local + " " + string(q.recv_q) + "/" + string(q.send_q)).tally().take(5)
       namespace: label
+    inspect:
+      - {run: "nstat -asz 'TcpExtSyncookies*'", netns: id}
     say: "{label}: sending {cookies} SYN cookies/s; {returned} of {sent} were returned"
     because: >-
       The SYN queue is full. {returned * 2 < sent ? "Most cookies are never returned, which is typical of a SYN flood
@@ -159,6 +166,7 @@ findings:
 
   - id: syn-cookies-failed
     title: Invalid SYN cookies
+    keywords: [syncookies, SyncookiesFailed]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -173,6 +181,8 @@ findings:
       failed_per_second: rate(id, "SyncookiesFailed")
       valid: delta(id, "SyncookiesRecv")
       namespace: label
+    inspect:
+      - {run: "nstat -asz 'TcpExtSyncookies*'", netns: id}
     say: '{label}: {rate(id, "SyncookiesFailed")} ACKs/s match neither a connection nor a SYN cookie'
     because: >-
       After a recent SYN queue overflow, a listener checks every stray ACK for a SYN cookie. Such ACKs come from port

@@ -6,6 +6,7 @@ probes: [sockstat, tcp_ext, netns, sysctl_net, kernel_log]
 findings:
   - id: tcp-memory-exhausted
     title: TCP is out of memory
+    keywords: [tcp_mem, socket memory]
     each: >-
       sockstat.limits == null ? not_applicable("this host is a container, and the limits belong to the machine it runs on")
       : [sockstat.limits]
@@ -39,6 +40,9 @@ findings:
       orphans: sockstat.tcp_orphan
       holders: guilty
       said: 'said.take(2).join("; ")'
+    inspect:
+      - run: "grep TCP: /proc/net/sockstat"
+      - run: "sysctl net.ipv4.tcp_mem"
     say: >-
       TCP is out of memory: {sockstat.tcp_mem_pages} pages are in use, and the limit is {l.tcp_max}{guilty == "" ? "" :
       ". Largest users: " + guilty}
@@ -111,6 +115,7 @@ findings:
 
   - id: tcp-memory-pressure
     title: TCP memory pressure
+    keywords: [tcp_mem, socket memory, TCPMemoryPressures]
     each: >-
       sockstat.limits == null ? not_applicable("this host is a container, and the limits belong to the machine it runs on")
       : [sockstat.limits]
@@ -132,6 +137,9 @@ findings:
       filled: double(sockstat.tcp_mem_pages) / double(l.tcp_max)
       pages_grown: sockstat.tcp_mem_grown
       holders: guilty
+    inspect:
+      - run: "grep TCP: /proc/net/sockstat"
+      - run: "sysctl net.ipv4.tcp_mem"
     say: >-
       TCP is under memory pressure: {sockstat.tcp_mem_pages} pages are in use, and the limit is {l.tcp_max}{guilty == ""
       ? "" : ". Largest users: " + guilty}
@@ -172,6 +180,7 @@ findings:
 
   - id: tcp-memory-was-exhausted
     title: TCP recently ran out of memory
+    keywords: [tcp_mem, socket memory]
     each: >-
       sockstat.limits == null ? not_applicable("this host is a container, and the limits belong to the machine it runs on")
       : [sockstat.limits]
@@ -188,6 +197,8 @@ findings:
       seconds_ago: said.take(1).sum()
       pages: sockstat.tcp_mem_pages
       pages_allowed: l.tcp_max
+    inspect:
+      - run: "dmesg -T | grep 'tuning tcp_mem' | tail"
     say: TCP ran out of memory {said.take(1).sum()} s ago, but has recovered
     because: >-
       The kernel recently logged a TCP out-of-memory message. Either the cause was fixed, or something is
@@ -210,6 +221,7 @@ findings:
 
   - id: tcp-orphans
     title: Too many orphaned sockets
+    keywords: [tcp_max_orphans, orphans]
     each: >-
       sockstat.limits == null ? not_applicable("this host is a container, and the limits belong to the machine it runs on")
       : [sockstat.limits]
@@ -227,6 +239,9 @@ findings:
       orphans: sockstat.tcp_orphan
       orphans_allowed: l.max_orphans
       said: 'said.take(2).join("; ")'
+    inspect:
+      - run: "grep TCP: /proc/net/sockstat"
+      - run: "sysctl net.ipv4.tcp_max_orphans"
     say: "{sockstat.tcp_orphan} TCP sockets are orphaned, and tcp_max_orphans is {l.max_orphans}"
     because: >-
       A socket is orphaned when its process has closed it, but the peer has not yet acknowledged the remaining data or
@@ -263,6 +278,7 @@ findings:
 
   - id: udp-memory
     title: UDP memory near its limit
+    keywords: [udp_mem, socket memory]
     each: >-
       sockstat.limits == null ? not_applicable("this host is a container, and the limits belong to the machine it runs on")
       : [sockstat.limits]
@@ -285,6 +301,9 @@ findings:
       pages: sockstat.udp_mem_pages
       pages_allowed: l.udp_max
       datagrams_dropped: errors
+    inspect:
+      - run: "grep UDP: /proc/net/sockstat"
+      - run: "sysctl net.ipv4.udp_mem"
     say: UDP is using {sockstat.udp_mem_pages} of {l.udp_max} pages, and dropped {errors} datagrams for lack of memory
     because: >-
       Unread datagrams in all namespaces count against udp_mem, for both IPv4 and IPv6. The limit that matters is its
@@ -311,6 +330,7 @@ findings:
 
   - id: time-wait-overflow
     title: TIME_WAIT table overflow
+    keywords: [TIME_WAIT, tcp_max_tw_buckets]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -337,6 +357,9 @@ findings:
       time_wait_allowed: most
       overflows_per_second: rate(id, "TCPTimeWaitOverflow")
       namespace: label
+    inspect:
+      - {run: "nstat -asz TcpExtTCPTimeWaitOverflow", netns: id}
+      - {run: "sysctl net.ipv4.tcp_max_tw_buckets", netns: id}
     say: >-
       {label}: {waiting} sockets are in TIME_WAIT, with a limit of {most}; {delta(id, "TCPTimeWaitOverflow")}
       connections skipped TIME_WAIT during the check

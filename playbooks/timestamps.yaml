@@ -6,6 +6,7 @@ probes: [tcp_ext, sysctl_net, netns]
 findings:
   - id: clients-refused-by-timestamps
     title: tcp_tw_recycle is dropping clients behind NAT
+    keywords: [tcp_tw_recycle, PAWS]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -37,6 +38,9 @@ findings:
       accepted: delta(id, "PassiveOpens")
       tcp_tw_recycle: recycle
       namespace: label
+    inspect:
+      - {run: "nstat -asz TcpExtPAWSPassive", netns: id}
+      - {run: "sysctl net.ipv4.tcp_tw_recycle", netns: id}
     say: >-
       {label}: {refused} SYNs were dropped during the check, because their TCP timestamps were older than the last one
       from the same address
@@ -80,6 +84,7 @@ findings:
 
   - id: timestamps-recycled
     title: tcp_tw_recycle is enabled
+    keywords: [tcp_tw_recycle]
     each: sysctl_net.namespaces
     as: [id, values]
     let:
@@ -99,6 +104,8 @@ findings:
     evidence:
       tcp_tw_recycle: values["net.ipv4.tcp_tw_recycle"]
       namespace: label
+    inspect:
+      - {run: "sysctl net.ipv4.tcp_tw_recycle", netns: id}
     say: "{label}: tcp_tw_recycle is enabled, so clients behind NAT may be dropped intermittently"
     because: >-
       With tcp_tw_recycle, the kernel drops a SYN whose TCP timestamp is older than the last one from the same address.

@@ -13,6 +13,7 @@ probes: [failing_flows, sysctl_net, netns, units]
 findings:
   - id: connections-failing
     title: Connections are failing
+    keywords: [connection refused, ECONNREFUSED, connect timeout, ETIMEDOUT]
     each: failing_flows.flows
     as: f
     let:
@@ -62,6 +63,8 @@ findings:
       client_process: f.process
       rejected_by: f.rejected_by
       namespace: f.netns_label
+    inspect:
+      - {run: "ss -tuanop | grep -F -- {f.to} | head", netns: f.netns}
     say: "{client} → {server}{place}: {f.connections} {noun} {state}{reason}"
     because: >-
       {meaning}{f.protocol == "tcp" && f.port == 53 ? " DNS clients retry over TCP when a UDP response is truncated, so
@@ -96,6 +99,7 @@ findings:
 
   - id: server-at-own-limit
     title: Server is at its own connection limit
+    keywords: [max connections, maxconn, worker_connections, MaxRequestWorkers]
     each: failing_flows.listeners
     as: l
     let:
@@ -118,6 +122,9 @@ findings:
       accepted: l.accepted
       workers: l.workers
       namespace: l.netns_label
+    inspect:
+      - {run: "ss -Htn state established sport = :{l.port} | wc -l", netns: l.netns}
+      - {run: "ss -ltn sport = :{l.port}", netns: l.netns}
     say: >-
       {name} on :{l.port} in {l.netns_label} is at its own connection limit: it holds {l.accepted} connections and
       accepts no more, while {l.waiting} are waiting
@@ -147,6 +154,7 @@ findings:
 
   - id: server-turns-clients-away
     title: Server is closing new connections
+    keywords: [max connections, maxclients, too many connections]
     traits: {layer: response, consistent_with: [closed]}
     each: failing_flows.full_servers
     as: s
@@ -166,6 +174,8 @@ findings:
       idle: s.idle
       top_client: s.peer
       namespace: s.netns_label
+    inspect:
+      - {run: "ss -tan sport = :{s.port} | head -n 20", netns: s.netns}
     say: >-
       {name} on :{s.port} in {s.netns_label} is closing new connections without reading them, with {s.accepted} already
       open{round ? ", which points to its connection limit (" + setting + ")" : ""}; {s.from_peer} are idle connections
@@ -194,6 +204,7 @@ findings:
 
   - id: server-closes-connections
     title: Server is closing connections without serving them
+    keywords: [connection reset, empty reply]
     traits: {layer: response, rank: symptom, consistent_with: [closed]}
     each: failing_flows.closing_servers
     as: s
@@ -210,6 +221,8 @@ findings:
     severity: {warning: 's.logged != "" || s.internal && 2 * s.closed > s.attempts', else: info}
     scope: {netns: s.netns, process: s.process, port: s.port}
     evidence: {closed: s.closed, attempts: s.attempts, top_client: s.client, logged: s.logged, namespace: s.netns_label}
+    inspect:
+      - {run: "ss -tan sport = :{s.port} | head -n 20", netns: s.netns}
     say: >-
       {name} on :{s.port} in {s.netns_label} closed {s.closed} of {s.attempts} new connections without serving
       them{s.logged == "" ? "" : "; it last logged: " + s.logged}
@@ -241,6 +254,7 @@ findings:
 
   - id: errors-logged
     title: A service keeps logging a network error
+    keywords: [log errors]
     each: >-
       failing_flows.logs_not_read == "" ? failing_flows.logged_errors + failing_flows.earlier_errors
       : failing_flows.logs_denied || failing_flows.idle ? not_applicable(failing_flows.logs_not_read)
@@ -263,6 +277,9 @@ findings:
     severity: {warning: l.seconds_ago == null || l in serious, else: info}
     scope: {log: l.log}
     evidence: {messages: l.count, message: l.message}
+    inspect:
+      - {run: "tail -n 50 {l.log}", when: 'l.log.startsWith("/")'}
+      - {run: "journalctl -n 50", when: '!l.log.startsWith("/")'}
     say: >-
       a service logged the same error {l.count} times in {l.seconds_ago == null ? "6 s in " + l.log : l.log +
       ", most recently " + string(int(l.seconds_ago)) + " s ago"}: {l.message}
@@ -288,6 +305,7 @@ findings:
 
   - id: transfer-fills-queue
     title: A bulk transfer is saturating the link
+    keywords: [bufferbloat, bandwidth, latency]
     each: failing_flows.queued
     as: t
     let:
@@ -299,6 +317,8 @@ findings:
     severity: {warning: shared, else: info}
     scope: {netns: t.netns, peer: t.peer, port: t.port}
     evidence: {delay: t.delay, bytes_per_second: t.bytes_per_second, others: t.others, delayed: t.delayed}
+    inspect:
+      - {run: "ss -tin | grep -A 1 -F -- {t.peer}", netns: t.netns}
     say: >-
       {t.process} is {t.sending ? "sending to" : "receiving from"} {peer} at {rate} Mbit/s and filling a queue on the
       path, which adds {about(t.delay)} ms{shared ? " to connections with other peers too" : ""}
@@ -326,6 +346,7 @@ findings:
 
   - id: limit-logged
     title: A service is logging that it has reached a limit
+    keywords: [log errors, worker_connections]
     each: >-
       failing_flows.logs_not_read == "" ? failing_flows.logged_limits + failing_flows.earlier_limits
       : failing_flows.logs_denied || failing_flows.idle ? not_applicable(failing_flows.logs_not_read)
@@ -339,6 +360,9 @@ findings:
     severity: {warning: l.seconds_ago == null || l.seconds_ago < host.log_seconds, else: info}
     scope: {log: l.log}
     evidence: {messages: l.count, message: l.message}
+    inspect:
+      - {run: "tail -n 50 {l.log}", when: 'l.log.startsWith("/")'}
+      - {run: "journalctl -n 50", when: '!l.log.startsWith("/")'}
     say: >-
       a service {l.seconds_ago == null ? "is reporting a limit in " + l.log : "reported a limit in " + l.log +
       ", most recently " + string(int(l.seconds_ago)) + " s ago"}: {l.message}
@@ -362,6 +386,7 @@ findings:
 
   - id: logs-not-searched
     title: Some logs were not searched
+    keywords: [log access]
     let:
       logs: failing_flows.unreadable_logs
     when: size(logs) > 0
@@ -385,6 +410,7 @@ findings:
 
   - id: clients-not-accepted
     title: Clients are waiting to be accepted
+    keywords: [listen queue, slow accept]
     each: failing_flows.listeners
     as: l
     let:
@@ -398,6 +424,8 @@ findings:
       accepted: l.accepted
       idle: l.idle
       namespace: l.netns_label
+    inspect:
+      - {run: "ss -ltn sport = :{l.port}", netns: l.netns}
     say: "{name} on :{l.port} in {l.netns_label} has left {l.waiting} connections unaccepted for up to {l.seconds} s{l.logged == \"\" ? \"\" : \"; it last logged: \" + l.logged}"
     because: >-
       The kernel has completed the handshakes, so clients are connected but are not getting a response. The process {l.idle ? "is blocked or has no free workers" : "is busy or blocked"}. It already has {l.accepted} connections open on this port.
@@ -419,6 +447,7 @@ findings:
 
   - id: transfer-window-limited
     title: The TCP window is limiting a transfer
+    keywords: [rwnd, window scaling, BDP, tcp_wmem, tcp_rmem, throughput]
     each: failing_flows.transfers
     as: t
     let:
@@ -441,6 +470,8 @@ findings:
       rtt: t.rtt
       window_scaling: t.scaled
       namespace: t.netns_label
+    inspect:
+      - {run: "ss -tin | grep -A 1 -F -- {t.peer}", netns: t.netns}
     say: >-
       {name} ↔ {peer}: a window of {t.window} bytes at {t.rtt} ms limits the transfer to {about(t.bytes_per_second /
       1000.0)} kB/s, because {reason}

@@ -12,6 +12,7 @@ probes: [qdisc, links, sockstat, socket_fds, netns, identity, kernel_log, tcp_ex
 findings:
   - id: tx-queue-stuck
     title: Transmit queue is stuck
+    keywords: [qdisc, tc]
     each: qdisc.queues
     as: q
     let:
@@ -48,6 +49,8 @@ findings:
       kernel: identity.kernel
       kernel_known_to_miss_wakeups: missed_wakeup
       namespace: q.netns_label
+    inspect:
+      - {run: "tc -s qdisc show dev {q.device}", netns: q.netns}
     say: >-
       {q.device} in {q.netns_label}, queue {q.parent} ({q.kind}): {q.qlen} packets are queued, and none was sent in
       {qdisc.seconds} s
@@ -118,6 +121,7 @@ findings:
 
   - id: sockets-held-by-kernel
     title: Closed sockets that the kernel cannot free
+    keywords: [socket leak, sockstat]
     each: sockstat.namespaces
     as: [id, s]
     let:
@@ -147,6 +151,9 @@ findings:
       detached_with_a_descriptor: detached
       packets_waiting: waiting
       namespace: label
+    inspect:
+      - {run: "cat /proc/net/sockstat", netns: id}
+      - {run: "tc -s qdisc show", netns: id}
     say: >-
       {label}: {held} of {s.used} sockets belong to no process and no protocol table; {waiting} packets are in transmit
       queues
@@ -181,6 +188,7 @@ findings:
 
   - id: qdisc-drops
     title: Transmit queue is dropping packets
+    keywords: [qdisc, tc, txqueuelen, TX drops]
     each: qdisc.queues
     as: q
     let:
@@ -217,6 +225,8 @@ findings:
       limit: q.limit
       discipline: 'q.kind + " " + q.handle + " " + q.spec'
       namespace: q.netns_label
+    inspect:
+      - {run: "tc -s qdisc show dev {q.device}", netns: q.netns}
     say: >-
       {q.device} in {q.netns_label}, queue {q.parent} ({q.kind}): {q.drops} packets dropped and {q.packets} sent in
       {qdisc.seconds} s, with {q.qlen} queued
@@ -253,6 +263,7 @@ findings:
 
   - id: tx-timeout
     title: Transmit timeout
+    keywords: [NETDEV WATCHDOG, TX hang]
     each: links.links
     as: l
     let:
@@ -277,6 +288,8 @@ findings:
       timeouts_since_load: l.tx_timeouts
       driver: l.driver
       said: 'said.take(3).map(e, e.text).join("; ")'
+    inspect:
+      - run: "dmesg -T | grep 'NETDEV WATCHDOG' | tail"
     say: "{l.name} ({l.driver}): the TX watchdog found a stuck transmit queue ({l.tx_timeouts} timeouts so far)"
     because: >-
       The NIC did not complete a transmission within the watchdog timeout, so the driver reset it. Likely causes are a
@@ -302,6 +315,7 @@ findings:
 
   - id: driver-queue-stopped
     title: Driver stopped a transmit queue
+    keywords: [BQL, TX hang]
     each: links.links
     as: l
     let:
@@ -320,6 +334,9 @@ findings:
       stopped_not_woken: stopped
       idle_queues: l.delta.filter(k, k.startsWith("tx_queue_") && l.delta[k] == 0).take(8)
       kernel: identity.kernel
+    inspect:
+      - run: "grep . /sys/class/net/{l.name}/queues/tx-*/byte_queue_limits/inflight"
+      - run: "tc -s qdisc show dev {l.name}"
     say: >-
       {l.name} (hv_netvsc): {stopped == 1 ? "1 transmit queue was" : string(stopped) + " transmit queues were"} stopped
       and never woken up
@@ -344,6 +361,7 @@ findings:
 
   - id: traffic-shaped
     title: Traffic shaper is delaying packets
+    keywords: [qdisc, tc, HTB, TBF, shaping, rate limit]
     each: qdisc.queues
     as: q
     let:
@@ -365,6 +383,8 @@ findings:
       returned_by_the_driver: q.requeues
       discipline: 'q.kind + " " + q.handle + " " + q.spec'
       namespace: q.netns_label
+    inspect:
+      - {run: "tc -s qdisc show dev {q.device}", netns: q.netns}
     say: "{q.device} in {q.netns_label}: the shaper ({q.kind} {q.spec}) is delaying packets {rate} times per second"
     because: >-
       A rate limit is configured on {q.device}, and outgoing traffic currently exceeds it. Applications see a slow

@@ -12,6 +12,7 @@ probes: [udp_sockets, tcp_ext, netns, sysctl_net]
 findings:
   - id: udp-receive-drops
     title: UDP receive buffer overflow
+    keywords: [RcvbufErrors, rmem_max, SO_RCVBUF, UDP drops]
     each: udp_sockets.sockets
     as: s
     when: s.rate >= params.many
@@ -38,6 +39,9 @@ findings:
       container: s.container
       pod: s.pod
       unit: s.unit
+    inspect:
+      - {run: "ss -uanmp | grep -A 1 -w pid={s.pid}", netns: s.netns}
+      - {run: "nstat -asz UdpRcvbufErrors Udp6RcvbufErrors", netns: s.netns}
     say: >-
       {s.process == "" ? "a process" : s.process} on UDP {s.local} in {s.netns_label}: {s.rate} packets/s dropped at its
       receive buffer
@@ -74,6 +78,7 @@ findings:
 
   - id: udp-receive-errors
     title: UDP receive errors
+    keywords: [RcvbufErrors, UDP drops]
     each: tcp_ext.namespaces
     as: [id, counters]
     let:
@@ -99,6 +104,8 @@ findings:
       errors_per_second: double(errors) / tcp_ext.seconds
       out_of_udp_memory: memory
       namespace: label
+    inspect:
+      - {run: "nstat -asz UdpRcvbufErrors Udp6RcvbufErrors", netns: id}
     say: "{label}: {double(errors) / tcp_ext.seconds} UDP packets/s dropped at receive buffers"
     because: >-
       {memory > 0 ? "The UDP sockets on this host have together reached the udp_mem limit." : "The receive buffer of a

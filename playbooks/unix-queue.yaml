@@ -6,6 +6,7 @@ probes: [unix_queues, sysctl_net]
 findings:
   - id: unix-queue-full
     title: Unix socket backlog full
+    keywords: [somaxconn, backlog, php-fpm, EAGAIN, Unix socket]
     each: unix_queues.listeners
     as: q
     let:
@@ -46,6 +47,8 @@ findings:
       socket_unit: q.server.socket_unit
       namespace: q.netns_label
       samples: q.samples
+    inspect:
+      - {run: "ss -xln | grep -F -- {q.local}", netns: q.netns}
     say: "{name} on {q.local} in {q.netns_label}: accept queue reached {min(q.peak, room)} of {room}"
     because: >-
       When a Unix socket's accept queue is full, a blocking connect() waits. A non-blocking connect() fails immediately

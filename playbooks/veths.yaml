@@ -8,10 +8,12 @@ params:
     default: 5
     min: 1
 probes: [veths, netns]
+applies: veths.total > 0 || not_applicable("this host has no veth interfaces")
 
 findings:
   - id: veths-deserted
     title: Orphaned container network namespaces
+    keywords: [veth, netns leak, CNI]
     when: veths.deserted > 0
     severity:
       warning: veths.by_runtime >= params.many
@@ -25,6 +27,9 @@ findings:
       interfaces: veths.veths.map(v, v.name).take(5)
       namespaces: veths.veths.map(v, v.namespace).tally().take(5)
       down_at_the_other_end: veths.veths.filter(v, v.state == "lowerlayerdown").map(v, v.name).take(5)
+    inspect:
+      - run: "ip -br link show type veth"
+      - run: "ip netns list"
     say: >-
       {veths.deserted} of {veths.total} veth pairs lead to namespaces without any process ({veths.veths.map(v, v.name +
       " to " + v.namespace).take(3).join(", ")})

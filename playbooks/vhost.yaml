@@ -2,10 +2,12 @@ name: vhost
 title: Virtual machines without vhost-net
 about: Is virtual machine traffic passing through QEMU instead of the kernel's vhost-net?
 probes: [vhost]
+applies: size(vhost.machines) > 0 || not_applicable("this host runs no virtual machines")
 
 findings:
   - id: vhost-net-missing
     title: Virtual machine is not using vhost-net
+    keywords: [vhost, KVM, QEMU]
     each: vhost.machines
     as: m
     when: m.without.size() > 0
@@ -19,6 +21,8 @@ findings:
       vhost_descriptors: m.vhost_open
       vhost_device: vhost.device
       vhost_module_loaded: vhost.loaded
+    inspect:
+      - run: "ls -l /proc/{m.pid}/fd | grep -c vhost-net"
     say: >-
       {m.name == "" ? "a virtual machine" : m.name} (qemu {m.pid}): {m.without.size()} of {m.virtio} virtio NICs
       {m.without.size() == 1 ? "is" : "are"} not using vhost-net
@@ -63,6 +67,7 @@ findings:
 
   - id: emulated-network-card
     title: Virtual machine has an emulated NIC
+    keywords: [virtio, e1000, rtl8139, KVM, QEMU]
     each: vhost.machines
     as: m
     when: m.emulated > 0
@@ -73,6 +78,8 @@ findings:
     evidence:
       emulated_cards: m.emulated
       virtio_cards: m.virtio
+    inspect:
+      - run: "ps -ww -p {m.pid} -o args"
     say: >-
       {m.name == "" ? "a virtual machine" : m.name} (qemu {m.pid}): {m.emulated} emulated {m.emulated == 1 ? "NIC" :
       "NICs"}

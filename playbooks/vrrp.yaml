@@ -8,10 +8,12 @@ params:
     default: 3
     min: 2
 probes: [keepalived, keepalived_log, identity]
+applies: size(keepalived.instances) > 0 || not_applicable("this host has no VRRP instances")
 
 findings:
   - id: vrrp-split-brain
     title: VRRP split brain
+    keywords: [split brain, dual master, keepalived, VIP]
     each: keepalived.instances
     as: i
     across: [keepalived]
@@ -60,6 +62,8 @@ findings:
       multicast_sent_there: theirs.map(j, j.multicast_out)
       namespace: i.netns_label
       keepalived_pid: i.pid
+    inspect:
+      - {run: "ip -br address", netns: i.netns}
     say: "{i.held} is on both this host and {names} (VRRP {i.vrid}, {i.interface})"
     because: >-
       {daemon_gone ? "keepalived is no longer running on one of the hosts, and left the address behind. Remove the
@@ -124,6 +128,7 @@ findings:
 
   - id: vrrp-starved
     title: keepalived is starved of CPU
+    keywords: [keepalived, timer expired]
     each: keepalived_log.routers
     as: r
     let:
@@ -162,6 +167,10 @@ findings:
       cpu_steal: keepalived.steal
       cpu_pressure: keepalived.cpu_pressure
       namespace: r.netns_label
+    inspect:
+      - {run: "journalctl -t Keepalived_vrrp -n 30", when: '!keepalived_log.source.startsWith("/")'}
+      - run: "grep Keepalived_vrrp {keepalived_log.source} | tail -n 30"
+        when: 'keepalived_log.source.startsWith("/")'
     say: >-
       keepalived[{r.pid}] waited up to {r.longest_stall} s for a CPU, and {r.addresses} moved {r.moves} times in ten
       minutes
@@ -224,6 +233,7 @@ findings:
 
   - id: vrrp-flapping
     title: VRRP address is flapping
+    keywords: [keepalived, flapping, VIP]
     each: keepalived_log.routers
     as: r
     across: [keepalived_log]
@@ -274,6 +284,10 @@ findings:
       cpu_pressure: keepalived.cpu_pressure
       interface: r.interface
       namespace: r.netns_label
+    inspect:
+      - {run: "journalctl -t Keepalived_vrrp -n 30", when: '!keepalived_log.source.startsWith("/")'}
+      - run: "grep Keepalived_vrrp {keepalived_log.source} | tail -n 30"
+        when: 'keepalived_log.source.startsWith("/")'
     say: >-
       {r.name} (VRRP {r.vrid}, {r.interface}): {r.addresses} moved {r.moves} times in ten minutes, most recently
       {r.last_move} s ago
@@ -368,6 +382,7 @@ findings:
 
   - id: vrrp-moved
     title: Recent VRRP failover
+    keywords: [keepalived, failover, VIP]
     each: keepalived_log.routers
     as: r
     across: [keepalived_log]
@@ -425,6 +440,10 @@ findings:
       stalled_on: stalled
       interface: r.interface
       log: keepalived_log.source
+    inspect:
+      - {run: "journalctl -t Keepalived_vrrp -n 30", when: '!keepalived_log.source.startsWith("/")'}
+      - run: "grep Keepalived_vrrp {keepalived_log.source} | tail -n 30"
+        when: 'keepalived_log.source.startsWith("/")'
     say: "{r.name} (VRRP {r.vrid}): {r.addresses} moved {ago}, because {reason}"
     because: >-
       {!halted ? "The failover is over. keepalived's log on each router of the group has the details." : waited &&
@@ -462,6 +481,7 @@ findings:
 
   - id: vrrp-moved-earlier
     title: VRRP failover since the previous check
+    keywords: [keepalived, failover, VIP]
     each: keepalived_log.routers
     as: r
     when: r.earlier_move != null && r.earlier_move < host.log_seconds
@@ -469,6 +489,10 @@ findings:
     severity: info
     scope: {netns: r.netns, instance: r.name, vrid: r.vrid}
     evidence: {seconds_since_last: r.earlier_move, log: keepalived_log.source}
+    inspect:
+      - {run: "journalctl -t Keepalived_vrrp -n 30", when: '!keepalived_log.source.startsWith("/")'}
+      - run: "grep Keepalived_vrrp {keepalived_log.source} | tail -n 30"
+        when: 'keepalived_log.source.startsWith("/")'
     say: "{r.name} (VRRP {r.vrid}): {r.addresses} moved {int(r.earlier_move / 60.0)} minutes ago"
     because: The addresses have stayed in place for ten minutes. keepalived's log on each router of the group has the cause.
     harm: "{r.name} failed over"
@@ -486,6 +510,7 @@ findings:
 
   - id: vrrp-adverts-late
     title: VRRP adverts are missing
+    keywords: [keepalived, advertisements]
     each: keepalived_log.routers
     as: r
     across: [keepalived_log]
@@ -521,6 +546,10 @@ findings:
       log: keepalived_log.source
       interface: r.interface
       namespace: r.netns_label
+    inspect:
+      - {run: "journalctl -t Keepalived_vrrp -n 30", when: '!keepalived_log.source.startsWith("/")'}
+      - run: "grep Keepalived_vrrp {keepalived_log.source} | tail -n 30"
+        when: 'keepalived_log.source.startsWith("/")'
     say: >-
       {r.name} (VRRP {r.vrid}, {r.interface}): adverts were missing {r.late} times for at least {r.master_down} s, most
       recently {r.last_late} s ago
@@ -576,6 +605,7 @@ findings:
 
   - id: vrrp-sender-silent
     title: VRRP master is not sending adverts
+    keywords: [keepalived, advertisements]
     each: keepalived.instances
     as: i
     let:
@@ -604,6 +634,9 @@ findings:
       cpu_steal: keepalived.steal
       advert_interval_seconds: i.advert_interval
       namespace: i.netns_label
+    inspect:
+      - run: "ps -p {i.pid} -o pid,stat,comm"
+      - {run: "timeout 5 tcpdump -lpnn -i {i.interface} proto 112", netns: i.netns}
     say: >-
       {i.name} (VRRP {i.vrid}) holds {i.held}, but sent no advert in {keepalived.seconds} s (the interval is
       {i.advert_interval} s)
@@ -649,6 +682,7 @@ findings:
 
   - id: vrrp-no-master
     title: VRRP address has no master
+    keywords: [keepalived, VIP]
     each: keepalived.instances
     as: i
     across: [keepalived]
@@ -674,6 +708,8 @@ findings:
       addresses: i.addresses
       asked: mates
       interface: i.interface
+    inspect:
+      - {run: "ip -br address", netns: i.netns}
     say: "{i.addresses} (VRRP {i.vrid}) is neither on this host nor on {mates}"
     because: >-
       Every router in the group is in BACKUP or FAULT state. Either an interface or tracked health check is failing on
@@ -698,6 +734,7 @@ findings:
 
   - id: vrrp-daemon-gone
     title: keepalived is configured but not running
+    keywords: [keepalived]
     each: keepalived.instances
     as: i
     when: i.pid == 0
@@ -711,6 +748,8 @@ findings:
       held: i.held
       addresses: i.addresses
       interface: i.interface
+    inspect:
+      - run: "pgrep -a keepalived"
     say: >-
       {i.name} (VRRP {i.vrid}): keepalived is not running{i.held.size() > 0 ? ", and left " + i.held.join(", ") + " on
       this host" : ", and this host holds none of its addresses"}

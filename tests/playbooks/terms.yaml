@@ -89,7 +89,7 @@ certificate-ends:
   '!l.self_signed':
     case: signed-itself
     result: 'warning'
-  '!stand_in':
+  '!placeholder':
     case: stand-in
     result: 'info'
   'l.name.contains("DEFAULT CERT")':
@@ -167,7 +167,7 @@ dns-cache-only:
     set:
       "resolver|servers|0|asked": false
     result: 'healthy'
-  'well == 0':
+  'responding == 0':
     case: stub-whose-servers-are-not-known
     result: 'warning'
   '!s.own':

@@ -30,8 +30,9 @@ from bot.core.numbers import format_number, format_rate
 from bot.core.report.events import describe_event
 from bot.core.report.measure import format_scope, split_measure_key
 from bot.core.report.report import SEVERITY_RANK, Finding, Period, Severity
-from bot.core.text import format_count, sanitize_text
+from bot.core.text import format_count, format_first_names, sanitize_text
 from bot.core.timestamps import format_utc
+from bot.core.trends.finding_index import index_findings
 from bot.core.trends.forecast import Confidence
 from bot.core.trends.history import HostHistory
 from bot.core.trends.host_history import (
@@ -39,6 +40,7 @@ from bot.core.trends.host_history import (
     draw_sparkline,
     host_document,
     measure_histories,
+    narrow_history,
     titles_by_measure,
 )
 from bot.engine.trends.history_picture import load_host_history
@@ -57,6 +59,10 @@ def history(
     inventory: InventoryOption = None,
     playbooks: PlaybooksOption = None,
     state: StateOption = None,
+    finding: Annotated[
+        str | None,
+        typer.Argument(metavar="[FINDING]", help="Show only this finding: an ID, or a keyword like oom."),
+    ] = None,
 ) -> None:
     """Show the history of hosts: measures, trends, forecasts and faults.
 
@@ -64,6 +70,7 @@ def history(
 
     Examples:
       netdiag history node-3
+      netdiag history node-3 somaxconn
       netdiag history node-3 --measure 'tcp-*' --since 12h --picture node-3.png
     """
     from bot.app import draw_history, open_app  # noqa: PLC0415
@@ -78,6 +85,10 @@ def history(
                 raise RequestError(f"--picture takes one host, but {sanitize_text(target)} matches {len(hosts)}")
             now, names = app.clock.now(), titles_by_measure(app.desk.playbooks.values())
             found = [await load_host_history(app.annals.history, host.name, now - back, now, names) for host in hosts]
+            if finding is not None:
+                books = app.desk.playbooks
+                matches = index_findings(books.values()).require(finding)
+                found = [narrow_history(past, matches, books) for past in found]
             if picture is not None:
                 _write_picture(picture, await draw_history(found[0]))
             return found
@@ -105,9 +116,11 @@ def render_history(past: HostHistory, found: Sequence[MeasureHistory]) -> Iterat
     period = format_duration((past.until - past.since).total_seconds())
     counts = f"{format_count(len(found), 'measure')}, {format_count(len(past.faults), 'fault')}"
     yield Text.assemble((sanitize_text(past.host), "bold"), f"  the last {period}", (f"  {counts}", "dim"))
+    if past.only:
+        yield indent_lines(Text(f"only {format_first_names(past.only, 6)}", style="dim"))
     if found:
         yield indent_lines(_measure_table(past, found[:MAX_ROWS]))
-    else:
+    elif not past.only:
         yield Text("  no measures stored: a sweep or `netdiag run` saves them", style="dim")
     if len(found) > MAX_ROWS:
         more = format_count(len(found) - MAX_ROWS, "more measure")

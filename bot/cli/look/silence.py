@@ -30,7 +30,7 @@ def add(
     target: TargetArgument,
     span: Annotated[str, typer.Option("--for", metavar="DURATION", help="Such as 30m, 2h or 3d; at most 30 days.")],
     reason: Annotated[str, typer.Option(help="Reason, shown in the list of silences and in the audit log.")],
-    finding: Annotated[str, typer.Argument(metavar="FINDING", help="A finding id, or a glob such as 'tcp-*'.")] = "*",
+    finding: Annotated[str, typer.Argument(metavar="FINDING", help="An ID, a keyword such as oom, or a glob.")] = "*",
     output: FormatOption = Format.TEXT,
     inventory: InventoryOption = None,
     playbooks: PlaybooksOption = None,

@@ -1,6 +1,7 @@
 """`netdiag manual`: prints the manual's pages and the example files, which are part of every installation."""
 
 import re
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -31,7 +32,9 @@ _ALIASES: Final = {
 def manual(
     name: Annotated[
         str | None,
-        typer.Argument(metavar="PAGE", help="A page, a finding ID or an example file. Omit it to list them."),
+        typer.Argument(
+            metavar="PAGE", help="A page, a finding's ID or keyword, or an example file. Default: a list."
+        ),
     ] = None,
 ) -> None:
     """Read the manual, or print an example file.
@@ -40,6 +43,7 @@ def manual(
       netdiag manual
       netdiag manual setup
       netdiag manual accept-queue-overflow
+      netdiag manual oom
       netdiag manual policy.yaml > policy.yaml
     """
     root = _PACKAGED if _PACKAGED.is_dir() else _PACKAGE.parent
@@ -53,28 +57,40 @@ def manual(
         for file in files:
             if file.parent.name != "findings" and known[file.name] == file:
                 table.add_row(file.stem if file.suffix == ".md" else file.name, _read_title(file))
-        table.add_row("FINDING", "A finding's page, such as accept-queue-overflow")
+        table.add_row("FINDING", "A finding's page, by ID or keyword: accept-queue-overflow, oom")
         terminal.stdout().print(table)
         return
     stem = name.removeprefix("docs/").removesuffix(".md")
     page = known.get(name) or known.get(f"docs/{stem}.md") or known.get(_ALIASES.get(stem, stem))
-    text = page.read_text(encoding="utf-8") if page else _render_own_finding(name)
+    text = page.read_text(encoding="utf-8") if page else _look_up_finding(name, known)
     if text is None:
         hint = suggest_name(name, known) or "; run `netdiag manual` to list the pages"
         raise RequestError(f'the manual has no page "{name}"{hint}')
     terminal.print_file(text)
 
 
-def _render_own_finding(name: str) -> str | None:
-    """The page for a finding in the user's own playbooks, or None."""
+def _look_up_finding(term: str, pages: Mapping[str, Path]) -> str | None:
+    """The page of the finding that a term names, or a list if it matches several, or None. Raises RequestError."""
     from bot import actions, probes  # noqa: PLC0415 - slow to import, and not needed for the packaged pages
     from bot.adapters.files.playbooks.finding_pages import build_finding_page  # noqa: PLC0415
+    from bot.adapters.files.playbooks.load import load_playbooks  # noqa: PLC0415
     from bot.cli.options import command_settings  # noqa: PLC0415
+    from bot.core.trends.finding_index import index_findings  # noqa: PLC0415
 
     try:
-        return build_finding_page(name, command_settings().playbooks, probes.catalog(), actions.catalog())
+        folders = command_settings().playbooks
+        index = index_findings(load_playbooks(folders, probes.catalog(), actions.catalog(), tuned=False).values())
     except ConfigError as error:
-        raise RequestError(f'the manual has no page "{name}", and your playbooks have errors:\n{error}') from None
+        raise RequestError(f'the manual has no page "{term}", and your playbooks have errors:\n{error}') from None
+    matches = index.search(term)
+    if not matches.candidates:
+        return None
+    if len(matches.candidates) > 1:
+        return "\n  ".join(matches.describe_choice("read one with `netdiag manual ID`", most=None)) + "\n"
+    finding = matches.candidates[0].id
+    if packaged := pages.get(f"docs/findings/{finding}.md"):
+        return packaged.read_text(encoding="utf-8")
+    return build_finding_page(finding, folders, probes.catalog(), actions.catalog())
 
 
 def _read_title(file: Path) -> str:

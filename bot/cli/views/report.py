@@ -62,8 +62,8 @@ def render_report(
         parts.append(Text(""))
     if not detailed:
         parts.append(Text("For details: netdiag run HOST, or --format json", style="dim"))
-    parts += _healthy_hosts(answer, [host for host in quiet if host.healthy], whole=whole)
-    if unchecked := [host.host for host in quiet if not host.healthy and not host.idle.keys() & set(named)]:
+    parts += _healthy_hosts(answer, [host for host in quiet if host.passed], whole=whole)
+    if unchecked := [host.host for host in quiet if not host.passed and not host.idle.keys() & set(named)]:
         parts.append(Text.assemble("· ", (_format_hosts(unchecked), "bold"), "  no checks apply"))
     parts += _coverage_line(answer)
     parts += _idle_playbooks(hosts, named)
@@ -82,7 +82,7 @@ def _expected_lines(host: HostReport) -> Iterator[Text]:
 
 def _coverage_line(answer: Report) -> Iterator[RenderableType]:
     """The period for which the healthy hosts are known to have been healthy."""
-    healthy = tuple(host for host in answer.hosts if host.status is Status.OK and host.healthy)
+    healthy = tuple(host for host in answer.hosts if host.status is Status.OK and host.passed)
     if healthy:
         covered = describe_coverage(answer.model_copy(update={"hosts": healthy}))
         said = name_all_clear(covered, earlier=any(host.earlier_events for host in healthy))
@@ -215,7 +215,10 @@ def _cause_details(
             yield indent_lines(Text.assemble(("fix  ", "bold cyan"), f"{proposal.change} above also applies here"), 2)
         yield from _manual_steps(finding.by_hand)
         if finding.evidence:
-            yield indent_lines(_evidence_line(finding, None if whole else MAX_EVIDENCE), 2)
+            yield indent_lines(_evidence_line(host, finding, None if whole else MAX_EVIDENCE), 2)
+        if finding.inspect:
+            yield indent_lines(Text("to confirm, as root:", style="dim"), 2)
+            yield from (command_line(command, 7) for command in finding.inspect)
         folded = order.symptoms_of(host, finding)
         if folded:
             names = format_first_names(list(dict.fromkeys(part.id for part in folded)), MAX_NAMES)
@@ -228,9 +231,9 @@ def _cause_details(
             yield indent_lines(Text(f"· and {len(left) - MAX_NAMES} more: --format json", style="dim"), 3)
 
 
-def _evidence_line(finding: Finding, most: int | None) -> Text:
+def _evidence_line(host: HostReport, finding: Finding, most: int | None) -> Text:
     """The evidence in one paragraph: `Dropped: 496 connections a second · Waiting: 129 connections`."""
-    line, found = Text(), order.describe_evidence(finding)
+    line, found = Text(), order.describe_evidence(finding, host.sample_seconds)
     for label, value in found[:most]:
         line.append(" · " if line else "", style="dim")
         line.append(f"{sanitize_text(label)}: ", style="dim").append(sanitize_text(value, 400))
@@ -290,20 +293,20 @@ def _unknown_line(unknown: UnknownReason, where: str = "") -> Text:
 
 
 def _healthy_line(answer: Report, host: HostReport, *, whole: bool) -> Iterator[RenderableType]:
-    if host.healthy:
-        names = f": {format_first_names(host.healthy, MAX_NAMES)}" if len(host.healthy) <= MAX_NAMES else ""
+    if passed := host.passed:
+        names = f": {format_first_names(passed, MAX_NAMES)}" if len(passed) <= MAX_NAMES else ""
         if whole and not names:
             names = f": all of {format_first_names(order.playbooks_without_findings(answer, host), 100)}"
-        skipped = {*host.not_applicable} - {*host.healthy}
+        skipped = order.list_inapplicable(host)
         rest = "" if whole or not skipped else f", {len(skipped)} do not apply"
-        yield indent_lines(Text(f"✔ {format_count(len(host.healthy), 'check')} passed{names}{rest}", style="dim"))
+        yield indent_lines(Text(f"✔ {format_count(len(passed), 'check')} passed{names}{rest}", style="dim"))
     if whole:
         yield from _not_applicable_line([host])
 
 
 def _not_applicable_line(hosts: Sequence[HostReport]) -> Iterator[RenderableType]:
     listed = (
-        f"{name} (between checks)" if name in host.healthy else name for host in hosts for name in host.not_applicable
+        f"{name} (between checks)" if name in host.passed else name for host in hosts for name in host.not_applicable
     )
     names = list(dict.fromkeys(listed))
     if names:
@@ -318,7 +321,7 @@ def _healthy_hosts(answer: Report, hosts: Sequence[HostReport], *, whole: bool) 
     names = format_first_names([sanitize_text(host.host) for host in hosts], 40)
     label = "" if len(hosts) == 1 else f"{len(hosts)} hosts: "
     seconds = f", {answer.seconds:.1f} s" if len(answer.hosts) == 1 else ""
-    checks = format_count(max(len(host.healthy) for host in hosts), "check")
+    checks = format_count(max(len(host.passed) for host in hosts), "check")
     scope = f" in {format_first_names(answer.playbooks, 3)}" if answer.partial else ""
     yield Text.assemble(
         (f"{mark} ok", style), f"  {label}", (names, "bold"), (f"  {checks}{scope}, all passed{seconds}", "dim")

@@ -15,7 +15,7 @@ from bot.core.text import format_count, sanitize_text
 def watch_lines(report: Report, named: Sequence[str]) -> Iterator[RenderableType]:
     """`named` are the playbooks that were requested."""
     if report.watch is None:
-        healthy = all(host.status is Status.OK and host.healthy for host in report.hosts)
+        healthy = all(host.status is Status.OK and host.passed for host in report.hosts)
         if healthy and report.target and len(report.hosts) <= MAX_WATCHED_HOSTS:
             command = format_command(["netdiag", "run", report.target, *named, "--for", OFFERED_WATCH])
             yield Text(f"· for an intermittent fault: {command}", style="dim")

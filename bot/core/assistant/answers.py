@@ -70,6 +70,7 @@ def answer_diagnosis(report: Report) -> values.DiagnosisAnswer:
 
 
 def _found_fault(host: HostReport, finding: Finding) -> values.FoundFault:
+    evidence = order.describe_evidence(finding, host.sample_seconds)
     return values.FoundFault(
         host=host.host,
         id=finding.id,
@@ -83,7 +84,7 @@ def _found_fault(host: HostReport, finding: Finding) -> values.FoundFault:
             summary=_cut(finding.summary),
             cause=_cut(finding.cause),
             place=_cut(order.describe_place(finding)),
-            evidence={label: _cut(text) for label, text in order.describe_evidence(finding)[:MAX_EVIDENCE]},
+            evidence={label: _cut(text) for label, text in evidence[:MAX_EVIDENCE]},
             by_hand=_write_steps(finding.by_hand),
         ),
     )

@@ -7,6 +7,7 @@ from types import MappingProxyType
 from typing import Any
 
 from bot.core.cel.expression import Truth
+from bot.core.cel.functions import HOST_NETNS
 from bot.core.cel.values import MAX_WEIGHT, check_plain_value
 from bot.core.cel.variables import Computed, VariableValues
 from bot.core.playbook.expects import EXPECT, bind_expected
@@ -52,6 +53,28 @@ class CheckedItem:
             for step in self.check.words.by_hand
             if (text := step.say.value(world)) and not isinstance(text, Unknown)
         )
+
+    def render_inspect(self) -> tuple[str, ...]:
+        """The commands that show this item's evidence. One is omitted if a value or its namespace is unknown."""
+        commands = []
+        for rule in self.check.inspect:
+            if rule.when and rule.when.truth(self.world) is not True:
+                continue
+            command = rule.run.render_command(self.world)
+            prefix = _enter_namespace(rule.netns.value(self.world), self.world) if rule.netns else ""
+            if command and prefix is not None:
+                commands.append(prefix + command)
+        return tuple(commands)
+
+
+def _enter_namespace(netns: object, world: VariableValues) -> str | None:
+    """The prefix that runs a command in a network namespace: empty for the host's, and None for an unknown one."""
+    if netns == HOST_NETNS:
+        return ""
+    namespaces = world.values.get("netns", {}).get("namespaces", {})
+    if not isinstance(netns, str) or netns not in namespaces:
+        return None
+    return "" if namespaces[netns]["host"] else f"nsenter -t {namespaces[netns]['pid']} -n "
 
 
 @dataclass(slots=True)
@@ -190,6 +213,16 @@ def evaluate_check(
     for reason in (*hidden, *part.unknown):
         judgement.doubt(reason)
     return judgement
+
+
+def explain_missing_subject(check: FindingCheck, seen: PlainFacts, params: Mapping[str, Any]) -> str | None:
+    """Why the host has nothing for this check to examine. None if it has, or if that is unknown."""
+    applies = check.applies.truth(seen.world(params)) if check.applies else True
+    if applies is False:
+        return "this host has nothing that it checks"
+    if isinstance(applies, Unknown) and not applies.applies:
+        return sanitize_text(applies.reason, 300)
+    return None
 
 
 def has_no_items(check: FindingCheck, seen: PlainFacts) -> bool:

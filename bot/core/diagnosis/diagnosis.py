@@ -61,6 +61,7 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
         for check in playbook.checks:
             if not check.across:
                 results.add(playbook, check, checks.evaluate_check(check, here, bound))
+                results.note_missing_subject(check, here, bound)
         for rule in playbook.measures:
             worlds = [here.world(bound)]
             if rule.rate and past and past.previous:
@@ -81,17 +82,20 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
     ordered = sort_findings([_demote(one) if one.fingerprint in earlier_events else one for one in linked])
     looks_back = any(check.past or check.age for playbook in chosen for check in playbook.checks)
     failed = {finding.id for finding in ordered if finding.severity is not Severity.INFO}
-    inapplicable = results.absent | results.present_only
+    healthy = tuple(check for check in results.healthy if check not in failed)
+    no_subject = {check: why for check, why in results.no_subject.items() if check in healthy}
+    inapplicable = results.absent | results.present_only | no_subject
     return HostReport(
         host=snapshot.host,
         status=overall_status(ordered, results.undecided, coverage, chosen),
         findings=tuple(ordered),
         coverage=coverage,
         undecided=tuple(results.undecided),
-        healthy=tuple(check for check in results.healthy if check not in failed),
+        healthy=healthy,
+        nothing_to_check=tuple(no_subject),
         not_applicable=tuple(inapplicable),
         inapplicable=inapplicable,
-        idle=_find_idle_playbooks(chosen, results.absent),
+        idle=_find_idle_playbooks(chosen, results.absent | no_subject),
         measures=tuple(identify_measures(measures, containers)),
         unkept=unkept,
         settings=_read_kernel_settings(seen),
@@ -130,7 +134,10 @@ def add_cross_host_findings(
     for playbook in chosen:
         for check in (check for check in playbook.checks if check.across):
             bound = bind_parameters(playbook, params)
-            results.add(playbook, check, evaluate_across_hosts(check, here.expected_by(playbook), index, bound))
+            visit = here.expected_by(playbook)
+            results.add(playbook, check, evaluate_across_hosts(check, visit, index, bound))
+            if isinstance(visit.seen, PlainFacts):
+                results.note_missing_subject(check, visit.seen, bound)
     states = {finding.fingerprint for finding in results.findings}
     own = [finding for finding in report.findings if finding.fingerprint not in states]  # a state replaces its event
     ordered = sort_findings(_link_root_causes([*own, *results.findings], chosen))
@@ -140,8 +147,10 @@ def add_cross_host_findings(
     # Diagnosing the whole group would not resolve these.
     unread = {qualify_reason(part.probe, part.reason) for part in report.coverage if part.reason}
     groups = ",".join(sorted(here.groups)) if alone else ""
-    inapplicable = {**report.inapplicable, **results.absent}
-    skipped = {name: why for name, why in inapplicable.items() if name not in report.healthy}
+    no_subject = {check: why for check, why in results.no_subject.items() if check not in failed}
+    inapplicable = {**report.inapplicable, **results.absent, **no_subject}
+    passed = set(report.passed)
+    skipped = {name: why for name, why in inapplicable.items() if name not in passed}
     undecided = (
         *report.undecided,
         *(part.model_copy(update={"ask": "" if part.reason in unread else groups}) for part in results.undecided),
@@ -153,7 +162,8 @@ def add_cross_host_findings(
             "undecided": undecided,
             "healthy": share_equal((*report.healthy, *(check for check in results.healthy if check not in failed))),
             "earlier_events": tuple(event for event in report.earlier_events if event not in states),
-            "not_applicable": share_equal((*report.not_applicable, *results.absent)),
+            "not_applicable": share_equal((*report.not_applicable, *results.absent, *no_subject)),
+            "nothing_to_check": share_equal((*report.nothing_to_check, *no_subject)),
             "inapplicable": share_equal(inapplicable),
             "idle": share_equal(_find_idle_playbooks(chosen, skipped)),
         }
@@ -191,6 +201,8 @@ class _EvaluatedChecks:
     absent: dict[str, str] = field(default_factory=dict)
     present_only: dict[str, str] = field(default_factory=dict)
     """Healthy checks that cannot look back on this host, and why. They stay healthy, so that their faults resolve."""
+    no_subject: dict[str, str] = field(default_factory=dict)
+    """Healthy checks that had nothing to examine, and why."""
 
     def add(self, playbook: Playbook, check: FindingCheck, judgement: CheckOutcome) -> None:
         if not (judgement.found or judgement.unknown or judgement.absent):
@@ -201,6 +213,10 @@ class _EvaluatedChecks:
         self.undecided.extend(_list_undecided(check, playbook, judgement))
         if not made and not judgement.unknown:
             self.absent[check.id] = sanitize_text(judgement.absent[0], 300)
+
+    def note_missing_subject(self, check: FindingCheck, seen: PlainFacts, params: Mapping[str, Any]) -> None:
+        if check.applies and check.id in self.healthy and (why := checks.explain_missing_subject(check, seen, params)):
+            self.no_subject[check.id] = why
 
     def add_events(self, events: Iterable[Finding]) -> None:
         """Add each event unless the same finding was already made, for the present or from a log, and is as severe."""
@@ -258,6 +274,7 @@ def _make_finding(
         short=check.words.short.render(row.world),
         units=check.words.units,
         by_hand=row.render_steps(),
+        inspect=row.render_inspect(),
         period=_date_message(check, row, taken),
         offers=tuple(offer for rule in check.offers if (offer := _make_offer(rule, row, judgement)) is not None),
         traits=check.traits,
@@ -378,6 +395,7 @@ def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]
             worst = next((cause for cause in far if _may_explain(cause, finding) and _is_client(finding, cause)), None)
         if worst is not None:
             direct[finding.fingerprint] = worst.fingerprint
+    direct |= _link_same_impact([finding for finding in findings if finding.fingerprint not in direct])
 
     def root(fingerprint: str) -> str:
         passed = {fingerprint}
@@ -392,6 +410,18 @@ def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]
         else finding
         for finding in findings
     ]
+
+
+def _link_same_impact(roots: Sequence[Finding]) -> dict[str, str]:
+    """Fold findings with the same impact in the same place under the worst of them, because they are one fault."""
+    first: dict[tuple[str, str, bool], str] = {}
+    links = {}
+    for finding in sorted(roots, key=lambda root: SEVERITY_RANK[root.severity]):
+        if finding.scope:
+            fault = (finding.harm, repr(sorted(finding.scope.items())), finding.period is None)
+            if first.setdefault(fault, finding.fingerprint) != finding.fingerprint:
+                links[finding.fingerprint] = first[fault]
+    return links
 
 
 def _may_explain(cause: Finding, symptom: Finding) -> bool:

@@ -126,14 +126,18 @@ def probes_to_keep(playbooks: Iterable[Playbook]) -> frozenset[str]:
 
 
 def list_names(check: FindingCheck) -> Iterable[str]:
-    conditions = [check.where, check.when, *(condition for _, condition in check.rungs)]
+    conditions = [check.applies, check.where, check.when, *(condition for _, condition in check.rungs)]
+    conditions += [rule.when for rule in check.inspect]
+    templates = (check.say, check.because, *check.words.templates, *(rule.run for rule in check.inspect))
+    namespaces = [rule.netns for rule in check.inspect if rule.netns]
     expressions = [
         check.each,
         check.age,
         *(check.match or ()),
         *(condition.expression for condition in conditions if condition),
         *check.lets.values(), *check.scope.values(), *check.evidence.values(),
-        *(part for template in (check.say, check.because, *check.words.templates) for part in template.expressions),
+        *(part for template in templates for part in template.expressions),
+        *namespaces,
     ]  # fmt: skip
     for expression in expressions:
         if expression:
@@ -141,6 +145,8 @@ def list_names(check: FindingCheck) -> Iterable[str]:
             yield from expression.reads
             if expression.reads and HOST_NETNS in expression.source:
                 yield "netns"  # resolves "host" to a namespace id
+    if namespaces:
+        yield "netns"
     yield from check.across
 
 

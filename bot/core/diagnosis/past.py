@@ -217,6 +217,7 @@ def _make_event(row: CheckedItem, rule: PastRule, past: PastFacts) -> Finding:
         short=f"{when[0].upper()}{when[1:]}, {said}.",
         units=COUNTER_UNITS | {key: unit for key, unit in check.words.units.items() if key in names},
         by_hand=row.render_steps(),
+        inspect=row.render_inspect(),
         period=past.period,
         traits=check.traits,
     )

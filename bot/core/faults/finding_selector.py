@@ -4,12 +4,13 @@ import json
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from functools import lru_cache
 
 from bot.core.errors import RequestError, suggest_name
 from bot.core.hosts.destination import parse_destination, read_destination
+from bot.core.playbook.keywords import FindingIndex
 from bot.core.report.subject import CLIENT_KEYS, CONTAINER_ID, FAILING_DESTINATION, NAMESPACE, TO, Subject
 from bot.core.text import sanitize_text
 
@@ -109,6 +110,19 @@ def _unquote_value(value: str) -> str:
         return str(json.loads(value))
     except ValueError:
         raise RequestError(f"invalid escape in {sanitize_text(value, 80)}: write a backslash as \\\\") from None
+
+
+def resolve_keyword(selector: FindingSelector, known: KnownFindings, index: FindingIndex) -> FindingSelector:
+    """Replace a keyword with its finding's ID, so that later keywords cannot widen the silence.
+
+    Raises RequestError, with the candidates, unless the keyword names exactly one finding.
+    """
+    if selector.findings in known or re.search(r"[*?\[]", selector.findings):
+        return selector
+    matches = index.require(selector.findings)
+    if matches.certain is None:
+        raise RequestError(*matches.describe_choice('use an ID, or several joined by " + "'))
+    return replace(selector, findings=matches.certain)
 
 
 def check_selector(selector: FindingSelector, known: KnownFindings) -> None:

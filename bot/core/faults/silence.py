@@ -18,10 +18,12 @@ from bot.core.faults.finding_selector import (
     check_selector,
     format_selectors,
     parse_selectors,
+    resolve_keyword,
 )
 from bot.core.hosts.host import Host
 from bot.core.hosts.selector import selector_includes
 from bot.core.people import Standing
+from bot.core.playbook.keywords import FindingIndex
 from bot.core.report.report import Finding
 from bot.core.report.subject import GENERAL_KEYS, TO, Subject, describe_subject
 from bot.core.text import sanitize_text
@@ -108,11 +110,18 @@ def _describe_missing_part(text: str) -> str:
 
 
 def add_silence(  # noqa: PLR0917
-    wanted: SilenceRequest, standing: Standing, policy: Policy, known: Iterable[str], now: datetime, ident: str
+    wanted: SilenceRequest,
+    standing: Standing,
+    policy: Policy,
+    known: Iterable[str],
+    now: datetime,
+    ident: str,
+    index: FindingIndex | None = None,
 ) -> tuple[Silence, AuditEvent]:
     """The silence and its audit entry. Raises RequestError; hosts are not validated.
 
-    `known` has all finding ids. If it is `KnownFindings`, the keys of the subjects are checked too.
+    `known` has all finding ids. If it is `KnownFindings`, the keys of the subjects are checked too. With an
+    `index`, a finding may be named by a keyword.
     """
     _require_permission(standing, policy)
     why = sanitize_text(wanted.why.strip(), MAX_WHY)
@@ -124,6 +133,8 @@ def add_silence(  # noqa: PLR0917
         raise RequestError(f"too many findings: the limit is {MAX_FINDINGS_TEXT} characters")
     keys: KnownFindings = known if isinstance(known, Mapping) else dict.fromkeys(known)
     selectors = parse_selectors(wanted.findings)
+    if index is not None:
+        selectors = tuple(resolve_keyword(selector, keys, index) for selector in selectors)
     for selector in selectors:
         check_selector(selector, keys)
         if wanted.seconds is None:

@@ -92,6 +92,9 @@ class UnitSpec(FrozenModel):
     """The unit, such as `packets/s`. Use `share` to display 0.93 as 93%."""
     proves: bool = False
     """A fix has worked only once this value is 0. Use it for current rates, never for cumulative counters."""
+    over: str = ""
+    """For a rate: the evidence key with the seconds that it is averaged over. Default: the visit's sampling period, if
+    the rate's own key ends in `_per_second`."""
 
 
 class ManualStepSpec(FrozenModel):
@@ -103,6 +106,17 @@ class ManualStepSpec(FrozenModel):
     """Template: the host to run it on, if not the affected one."""
     run: str = ""
     """Template: the command. Values from the host are quoted for the shell."""
+
+
+class InspectSpec(FrozenModel):
+    """A standard, read-only command that shows what the finding shows."""
+
+    run: str
+    """Template: the command. Values from the host are quoted for the shell."""
+    netns: CelSource | None = None
+    """CEL: the network namespace to run it in. Default: the host's. For any other, netdiag adds `nsenter`."""
+    when: CelSource | None = None
+    """CEL: show the command only if this is true."""
 
 
 class SeverityTable(FrozenModel):
@@ -151,9 +165,13 @@ class FindingSpec(FrozenModel):
     """One problem that the playbook can find."""
 
     id: str = Field(pattern=NAME)
-    """The finding's ID, in lowercase words with hyphens."""
+    """The finding's ID, in lowercase words with hyphens. Use the conventional term for the problem."""
     title: str = ""
     """A heading. Default: the playbook's title."""
+    keywords: tuple[str, ...] = ()
+    """Other terms for the finding, such as `oom`. `manual`, `silence` and `history` accept them instead of the ID."""
+    applies: CelSource | None = None
+    """CEL: whether the host has what this finding is about. It works like the playbook's `applies`, and replaces it."""
     each: CelSource | None = None
     """CEL: a list or map to iterate over. Without it, the condition is evaluated once per host."""
     as_: str | tuple[str, str] | None = Field(default=None, alias="as")
@@ -188,6 +206,8 @@ class FindingSpec(FrozenModel):
     """CEL values that identify the finding over time. `pid` and `inode` are ignored for this purpose."""
     evidence: dict[str, CelSource] = Field(default_factory=dict)
     """CEL values that support the finding. They are measured again after a fix."""
+    inspect: tuple[InspectSpec, ...] = ()
+    """Commands with which a person can confirm the evidence, such as `ss -ltn`. netdiag only displays them."""
     say: str
     """Template: the finding in one line."""
     because: str = ""
@@ -265,6 +285,9 @@ class PlaybookSpec(FrozenModel):
     """The roles on a connection's path for which `netdiag path` runs this playbook."""
     on_request: bool = False
     """Whether it runs only when named, for `on_path`, or when the inventory sets one of its `expects`."""
+    applies: CelSource | None = None
+    """CEL: whether the host has what the playbook is about: `size(bonding.bonds) > 0 || not_applicable("no bonds")`.
+    If not, checks that find nothing are counted as not applicable instead of passed. It never hides a finding."""
     findings: tuple[FindingSpec, ...] = ()
     """The checks."""
     measures: tuple[MeasureSpec, ...] = ()

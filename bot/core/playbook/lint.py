@@ -21,7 +21,7 @@ from bot.core.playbook.lint_faults import PlaybookChecker, PlaybookError, Playbo
 from bot.core.playbook.lint_measures import check_measures
 from bot.core.playbook.lint_offers import check_offer
 from bot.core.playbook.lint_past import compile_past
-from bot.core.playbook.lint_words import compile_words
+from bot.core.playbook.lint_words import compile_inspect, compile_words
 from bot.core.playbook.names import HOST, OTHERS, RESERVED, Host, bind_names, compile_expressions, other_host_model
 from bot.core.playbook.params import convert_parameter, parameter_model
 from bot.core.playbook.playbook import Confirmation, FindingCheck, Playbook
@@ -54,7 +54,8 @@ def judge_playbook(
     names = VariableTypes(schema, {name: kind for name, kind in schema.types.items() if name != OTHERS})
     if not spec.expects:  # untyped, as in 0.1
         names = names.bind(EXPECT, ANY_TYPE)
-    checks = [_compile_finding(checker, spec, number, names) for number in range(len(spec.findings))]
+    applies = checker.condition(("applies",), spec.applies, names)
+    checks = [_compile_finding(checker, spec, number, names, applies) for number in range(len(spec.findings))]
     measures = check_measures(checker, spec, names)
     if not spec.findings and not spec.measures:
         checker.tell(("findings",), "the playbook has neither findings nor measures: add at least one")
@@ -129,9 +130,10 @@ def _check_parameters(checker: PlaybookChecker, spec: PlaybookSpec) -> None:
 
 
 def _compile_finding(
-    checker: PlaybookChecker, spec: PlaybookSpec, number: int, names: VariableTypes
+    checker: PlaybookChecker, spec: PlaybookSpec, number: int, names: VariableTypes, applies: Condition | None
 ) -> FindingCheck | None:
     finding, at = spec.findings[number], ("findings", number)
+    own_applies = checker.condition((*at, "applies"), finding.applies, names)
     match = _compile_match(checker, at, finding, names)
     if finding.across:
         names = _bind_other_hosts(checker, at, finding, names)
@@ -183,6 +185,9 @@ def _compile_finding(
         age=age,
         past=past,
         traits=finding.traits,
+        keywords=finding.keywords,
+        applies=own_applies or applies,
+        inspect=compile_inspect(checker, at, finding, names),
     )
 
 

@@ -1,4 +1,4 @@
-"""Compiles a finding's messages, units and manual steps."""
+"""Compiles a finding's messages, units, manual steps and commands."""
 
 from types import MappingProxyType
 
@@ -6,7 +6,7 @@ from bot.core.cel.expression import VariableTypes
 from bot.core.errors import suggest_name
 from bot.core.playbook.file_format import FindingSpec
 from bot.core.playbook.lint_faults import PlaybookChecker, PlaybookPath
-from bot.core.playbook.playbook import FindingWords, ManualStepRule
+from bot.core.playbook.playbook import FindingWords, InspectRule, ManualStepRule
 from bot.core.playbook.template import Template
 from bot.core.report.report import EvidenceUnit
 
@@ -19,7 +19,10 @@ def compile_words(
     checker: PlaybookChecker, at: PlaybookPath, finding: FindingSpec, names: VariableTypes
 ) -> FindingWords:
     harm = compile_harm(checker, (*at, "harm"), finding.harm, names)
-    for key in finding.units:
+    for key, unit in finding.units.items():
+        if unit.over and unit.over not in finding.evidence:
+            hint = suggest_name(unit.over, finding.evidence)
+            checker.tell((*at, "units", key, "over"), f'"{unit.over}" is not an evidence key{hint}')
         if key not in finding.evidence:
             checker.tell((*at, "units", key), f'"{key}" is not an evidence key{suggest_name(key, finding.evidence)}')
     steps = [
@@ -33,6 +36,18 @@ def compile_words(
         units=MappingProxyType({key: EvidenceUnit(**unit.model_dump()) for key, unit in finding.units.items()}),
         by_hand=tuple(steps),
     )
+
+
+def compile_inspect(
+    checker: PlaybookChecker, at: PlaybookPath, finding: FindingSpec, names: VariableTypes
+) -> tuple[InspectRule, ...]:
+    rules = []
+    for number, command in enumerate(finding.inspect):
+        place = (*at, "inspect", number)
+        run = checker.template((*place, "run"), command.run, names)
+        netns = checker.expression((*place, "netns"), command.netns, names, "STRING") if command.netns else None
+        rules.append(InspectRule(run, netns, checker.condition((*place, "when"), command.when, names)))
+    return tuple(rules)
 
 
 def compile_harm(checker: PlaybookChecker, at: PlaybookPath, source: str, names: VariableTypes) -> Template:

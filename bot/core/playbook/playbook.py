@@ -46,6 +46,15 @@ class ManualStepRule:
 
 
 @dataclass(frozen=True, slots=True)
+class InspectRule:
+    """A command that shows a finding's evidence, and its network namespace if that may not be the host's."""
+
+    run: Template
+    netns: Expression | None
+    when: Condition | None
+
+
+@dataclass(frozen=True, slots=True)
 class FindingWords:
     """A finding's impact, recovery message, short cause, units and manual steps."""
 
@@ -114,6 +123,9 @@ class FindingCheck:
     """The age of the log message that makes the finding an event."""
     past: PastRule | None = None
     traits: PathTraits | None = None
+    keywords: tuple[str, ...] = ()
+    applies: Condition | None = None
+    inspect: tuple[InspectRule, ...] = ()
 
     @property
     def late(self) -> Mapping[str, Expression]:
@@ -183,6 +195,7 @@ class Playbook:
         for check in self.checks:
             wanted += [check.each, *check.lets.values(), *(one.expression for one in (check.where, check.when) if one)]
             wanted.append(check.past.count if check.past else None)
+            wanted.append(check.applies.expression if check.applies else None)
         for rule in self.measures:
             wanted += [rule.each, *rule.lets.values(), rule.value, rule.limit, *rule.scope.values()]
         for expression in filter(None, wanted):

@@ -69,7 +69,10 @@ def remove_shadowed(spec: PlaybookSpec, shadowed: Collection[str], probes: Probe
     when = f'{outcome}("it needs {needs}, which you have overridden")'
     findings = [_skip(one, when) if ("findings", number) in broken else one for number, one in enumerate(findings)]
     measures = [one for number, one in enumerate(spec.measures) if ("measures", number) not in broken]
-    return spec.model_copy(update={"expects": expects, "findings": tuple(findings), "measures": tuple(measures)})
+    applies = None if ("applies",) in broken else spec.applies
+    return spec.model_copy(
+        update={"expects": expects, "applies": applies, "findings": tuple(findings), "measures": tuple(measures)}
+    )
 
 
 def shadow_ids(layered: Sequence[tuple[int, Playbook]]) -> list[Playbook]:

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from bot.core.durations import format_duration
 from bot.core.numbers import round_as_spoken
 from bot.core.report.coverage import describe_coverage
 from bot.core.report.report import (
@@ -160,7 +161,7 @@ def summarise_report(report: Report) -> RunSummary:
             UnknownReason(reason=reason, checks=tuple(checks), probes=tuple(probes), hosts=tuple(dict.fromkeys(hosts)))
             for reason, (hosts, checks, probes) in reasons.items()
         ),
-        checks=len({name for host in report.hosts for name in host.healthy}),
+        checks=len({name for host in report.hosts for name in host.passed}),
         covered=describe_coverage(report),
     )
 
@@ -184,10 +185,16 @@ def _build_root_cause(found: Sequence[tuple[HostReport, Finding]], remote: Remot
 
 
 def playbooks_without_findings(report: Report, host: HostReport) -> tuple[str, ...]:
-    if host.failure is not None or not host.healthy:
+    if host.failure is not None or not host.passed:
         return ()
     noisy = {finding.playbook for finding in host.findings} | {part.playbook for part in host.undecided}
-    return tuple(name for name in report.playbooks if name not in noisy)
+    return tuple(name for name in report.playbooks if name not in noisy and name not in host.idle)
+
+
+def list_inapplicable(host: HostReport) -> tuple[str, ...]:
+    """The checks that did not apply. One that only lacks a counter for the time between visits did."""
+    passed = set(host.passed)
+    return tuple(check for check in host.not_applicable if check not in passed)
 
 
 def list_switched_off(tuned: Mapping[str, Any]) -> tuple[str, ...]:
@@ -224,18 +231,40 @@ _WHOLE = 100
 _PLURAL = re.compile(r"^(\w{2,}?)(ies|(?<=ss)es|s)\b")
 
 
-def describe_evidence(finding: Finding) -> tuple[tuple[str, str], ...]:
-    """The non-empty evidence as (label, text), in the order of the units. Evidence without a unit comes last."""
+def describe_evidence(finding: Finding, sample_seconds: float = 0.0) -> tuple[tuple[str, str], ...]:
+    """The non-empty evidence as (label, text), in the order of the units. Evidence without a unit comes last.
+
+    `sample_seconds` is the host's sampling period, which a rate is shown with unless it declares its own.
+    """
     found = finding.evidence
     keys = (*(key for key in finding.units if key in found), *(key for key in found if key not in finding.units))
     values = {key: _drop_empty_items(found[key]) for key in keys}
-    return tuple(
-        (unit.label, _format_evidence_value(value, unit))
-        if (unit := finding.units.get(key))
-        else (key, format_evidence(value))
-        for key, value in values.items()
-        if value not in EMPTY_VALUES
-    )
+    periods = {unit.over for unit in finding.units.values()}
+    rows = []
+    for key, value in values.items():
+        if value in EMPTY_VALUES or (key in periods and key not in finding.units):
+            continue
+        unit = finding.units.get(key)
+        text = _format_evidence_value(value, unit) if unit else format_evidence(value)
+        if isinstance(value, int | float):
+            text += _describe_period(finding, key, sample_seconds)
+        rows.append((unit.label if unit else key, text))
+    return tuple(rows)
+
+
+def _describe_period(finding: Finding, key: str, sample_seconds: float) -> str:
+    """The suffix for a rate, such as " over 3 s". Empty for other values."""
+    unit = finding.units.get(key)
+    if unit and unit.over:
+        seconds = finding.evidence.get(unit.over)
+        return f", averaged over {_format_period(seconds)}" if isinstance(seconds, int | float) else ""
+    if not key.endswith("_per_second"):
+        return ""
+    return f" over {_format_period(sample_seconds)}" if sample_seconds else " during the check"
+
+
+def _format_period(seconds: float) -> str:
+    return format_duration(max(round(seconds), 1))
 
 
 _ROUNDED_FROM = 1.5

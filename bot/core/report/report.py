@@ -78,6 +78,8 @@ class EvidenceUnit(FrozenModel):
     unit: str = ""
     proves: bool = False
     """Whether the impact has ended only when this is back to 0."""
+    over: str = Field(default="", exclude_if=lambda over: not over)
+    """For a rate, the evidence key with the seconds that it is averaged over."""
 
 
 class ManualStep(FrozenModel):
@@ -132,6 +134,8 @@ class Finding(FrozenModel):
     """The host that has the finding `explained_by`, if that is another one."""
     container_id: str = Field(default="", exclude_if=lambda container_id: not container_id)
     """The short ID of the Docker or Podman container whose namespace it is about. Silences can use it for the name."""
+    inspect: tuple[str, ...] = Field(default=(), exclude_if=lambda inspect: not inspect)
+    """Standard, read-only commands that show the same evidence when run on the host as root."""
 
 
 class Proposal(FrozenModel):
@@ -216,7 +220,7 @@ class HostReport(FrozenModel):
 
     `healthy` lists the checks that had their evidence and found nothing. `not_applicable` lists those that do not apply
     to this host, for example because its kernel lacks the counter. A check is in both if it could judge the present,
-    but has no counter for the time since the previous visit.
+    but has no counter for the time since the previous visit, or if it is in `nothing_to_check`.
     """
 
     host: str
@@ -255,6 +259,14 @@ class HostReport(FrozenModel):
     """The packed network configuration, to find what changed. Not part of the document."""
     expected: tuple[AcceptedFinding, ...] = Field(default=(), exclude_if=lambda expected: not expected)
     """Findings that are marked as expected. They are not in `findings`, and do not affect `status`."""
+    nothing_to_check: Annotated[tuple[str, ...], SHARED] = Field(default=(), exclude_if=lambda checks: not checks)
+    """The `healthy` checks whose subject this host does not have, such as a bond. They do not count as passed, but
+    they do prove that an earlier fault is gone."""
+
+    @property
+    def passed(self) -> tuple[str, ...]:
+        """The checks that apply to this host and found nothing."""
+        return tuple(check for check in self.healthy if check not in self.nothing_to_check)
 
 
 class UnknownReason(FrozenModel):
@@ -284,7 +296,7 @@ class RootCause(FrozenModel):
 
 
 class RunSummary(FrozenModel):
-    """The result of a run. `hosts` counts hosts by status, and `checks` the checks that were healthy on some host."""
+    """The result of a run. `hosts` counts hosts by status, and `checks` the checks that passed on some host."""
 
     status: Status
     hosts: Mapping[Status, int]

@@ -148,7 +148,7 @@ def list_causes(hosts: Sequence[HostReport], *, watched: bool = False) -> tuple[
 def build_verdict(report: Report) -> Verdict:
     unknown = _group_unknown(report.hosts)
     unsure = {name for part in unknown for name in part.hosts} | {one.host for one in report.still_open}
-    checks = len({name for host in report.hosts for name in host.healthy})
+    checks = len({name for host in report.hosts for name in host.passed})
     return Verdict(
         asker=report.asker,
         host=report.hosts[0].host if len(report.hosts) == 1 else "",

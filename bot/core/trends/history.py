@@ -87,3 +87,5 @@ class HostHistory:
     curves: Sequence[MeasureCurve] = ()
     faults: Sequence["Fault"] = ()
     events: Sequence["Finding"] = ()
+    only: tuple[str, ...] = ()
+    """The IDs of the findings that it is limited to. Empty if it is complete."""

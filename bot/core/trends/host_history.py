@@ -1,12 +1,13 @@
 """Prepares a host's history for display: the curve, rate and forecast of each measure, and the host's faults."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from fnmatch import fnmatchcase
 from typing import Any
 
 from bot.core.faults.fault import ENDED_STAGES, Fault
+from bot.core.playbook.keywords import FindingMatches
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.measure import split_measure_key
 from bot.core.trends.forecast import Forecast, forecast_limit
@@ -48,6 +49,19 @@ def measure_histories(past: HostHistory, pattern: str = "*") -> Sequence[Measure
         if curve.points and (fnmatchcase(curve.key, pattern) or fnmatchcase(split_measure_key(curve.key)[0], pattern))
     ]
     return sorted(found, key=lambda series: (-_share_of_limit(series), series.curve.key))
+
+
+def narrow_history(past: HostHistory, matches: FindingMatches, playbooks: Mapping[str, Playbook]) -> HostHistory:
+    """Keep the faults and events of the matching findings, and the measures of their playbooks."""
+    books = [playbooks[one.playbook] for one in matches.candidates if one.playbook in playbooks]
+    measures = {rule.id for book in books for rule in book.measures}
+    return replace(
+        past,
+        curves=[curve for curve in past.curves if split_measure_key(curve.key)[0] in measures],
+        faults=[fault for fault in past.faults if fault.id in matches.ids],
+        events=[event for event in past.events if event.id in matches.ids],
+        only=tuple(one.id for one in matches.candidates),
+    )
 
 
 def _share_of_limit(series: MeasureHistory) -> float:

@@ -15,6 +15,7 @@ from bot.core.people import Standing
 from bot.core.playbook.playbook import Playbook
 from bot.core.report.order import list_switched_off
 from bot.core.report.subject import list_subject_keys
+from bot.core.trends.finding_index import index_findings
 from bot.core.trends.finding_kinds import TREND_FINDING_IDS
 from bot.engine.current_policy import current_policy
 from bot.engine.faults.history import REOPEN_WITHIN
@@ -41,7 +42,8 @@ class SilenceService:
         try:
             hosts = select_hosts(self.inventory, wanted.hosts)
             ident = f"s{self.clock.token(32)[-6:]}"
-            made, event = silence.add_silence(wanted, standing, policy, self._list_findings(), now, ident)
+            index = index_findings(self.playbooks.values())
+            made, event = silence.add_silence(wanted, standing, policy, self._list_findings(), now, ident, index)
         except RequestError as error:
             await self.journal.append([silence.silence_refused_event(standing, str(error), now)])
             raise

@@ -28,6 +28,7 @@ from bot.engine.ports.store import JournalDown
 
 log = structlog.get_logger()
 REASON_LIMIT = 300
+MAX_ERROR_LINES = 15
 SWEEP_WORDS = frozenset(
     map(
         CommandWord,
@@ -62,7 +63,7 @@ class SlackSweepCommands:
                     act = self._control_sweep if word is CommandWord.SWEEP else self._change_silence
                     return await act(command, await self.directory.standing(actor.key))
         except NetdiagError as error:
-            return short_answer("Not done.", *error.lines[:5])
+            return short_answer("Not done.", *error.lines[:MAX_ERROR_LINES])
         except JournalDown as error:
             log.exception("slack.order.undone", word=command.word)
             return short_answer("Not done: the store cannot be read or written.", str(error), "Try again later.")

@@ -15,6 +15,7 @@ from bot.adapters.slack.views.blocks import (
     bullet_list,
     context_block,
     end_sentence,
+    fixed_width_text,
     header_block,
     local_time,
     modal_view,
@@ -132,7 +133,7 @@ def full_report_text(report: Report) -> str:
             lines += [*_finding_rows(symptom), f"    {sanitize_text(order.describe_remote_cause([symptom]))}"]
         lines += [f"  expected {one.id}: {sanitize_text(f'{one.harm} ({one.why})', 800)}" for one in host.expected]
         lines += [f"  ? {row}" for row in _unknown_rows(host, 10_000)]
-        lines += [f"  ✔ {sanitize_text(name)}" for name in host.healthy]
+        lines += [f"  ✔ {sanitize_text(name)}" for name in host.passed]
         lines += [f"  could not be checked: {sanitize_text(host.failure.reason, 400)}"] if host.failure else []
         lines.append("")
     for finding, seen in list_sightings(report):
@@ -151,6 +152,7 @@ def _finding_rows(finding: Finding) -> Iterator[str]:
         yield f"    cause: {sanitize_text(finding.cause, 4_000)}"
     yield from (f"    {name}: {sanitize_text(format_evidence(part), 200)}" for name, part in finding.scope.items())
     yield from (f"    {row}" for row in evidence_rows(finding.evidence))
+    yield from (f"    to confirm: {sanitize_text(command, 2_000)}" for command in finding.inspect)
     for number, step in enumerate(finding.by_hand, 1):
         yield f"    manual step {number}. {sanitize_text(order.describe_step(step), 1_000)}"
         if step.run:
@@ -190,7 +192,7 @@ def _host_blocks(host: HostReport, report: Report, pages: str, check_path: str, 
         remedy = [text_line(end_sentence(host.not_root[:1].upper() + host.not_root[1:]))] if host.not_root else []
         title = bold_line(f"Not checked on {host.host}")
         yield rich_text_block(title, *remedy, bullet_list(lines))
-    if host.healthy:
+    if host.passed:
         yield rich_text_block(text_line(*_healthy_runs(host, report)))
 
 
@@ -198,11 +200,14 @@ def _value_elements(host: HostReport, finding: Finding, pages: str, first: Seque
     page = [text_run(" "), text_link(f"{pages.rstrip('/')}/{finding.id}.md", "What it means")] if pages else []
     harm = finding.harm or finding.title or finding.id
     yield bold_line(f"{host.host}: ", text_run(f"{harm}."), *first, *page)
-    rows = _merge_names(describe_evidence(finding))
+    rows = _merge_names(describe_evidence(finding, host.sample_seconds))
     where = describe_place(finding)
     lines = [_value_line(label, value) for label, value in rows[:EVIDENCE_LINES]]
     lines += [_value_line("Where", where)] if where else []
     yield bullet_list(lines or [finding.summary])
+    if finding.inspect:
+        yield bold_line("To confirm, ", text_run("run as root on "), text_run(host.host, code=True))
+        yield fixed_width_text([sanitize_text(command, 1_000) for command in finding.inspect])
 
 
 def _merge_names(rows: Sequence[tuple[str, str]]) -> Sequence[tuple[str, str]]:
@@ -263,11 +268,13 @@ def _unknown_rows(host: HostReport, most: int) -> list[str]:
 
 
 def _healthy_runs(host: HostReport, report: Report) -> Iterator[Element]:
-    count = format_count(len(host.healthy), "check")
-    names = host.healthy if len(host.healthy) <= MAX_NAMED_CHECKS else order.playbooks_without_findings(report, host)
+    count = format_count(len(host.passed), "check")
+    names = host.passed if len(host.passed) <= MAX_NAMED_CHECKS else order.playbooks_without_findings(report, host)
     yield text_run(f"{count} on {host.host} passed. ", bold=True)
     if names:
         yield text_run(f"They include: {format_first_names([sanitize_text(name, 80) for name in names], MAX_NAMES)}.")
+    if skipped := order.list_inapplicable(host):
+        yield text_run(f" Not applicable to this host: {format_count(len(skipped), 'check')}.")
     yield from (text_run(f" {told[:1].upper()}{told[1:]}.") for told in order.describe_overrides(report))
 
 
