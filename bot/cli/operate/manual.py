@@ -32,9 +32,7 @@ _ALIASES: Final = {
 def manual(
     name: Annotated[
         str | None,
-        typer.Argument(
-            metavar="PAGE", help="A page, a finding's ID or keyword, or an example file. Default: a list."
-        ),
+        typer.Argument(metavar="PAGE", help="A page, a finding's ID or keyword, or an example file. Default: a list."),
     ] = None,
 ) -> None:
     """Read the manual, or print an example file.

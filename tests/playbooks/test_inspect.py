@@ -1,0 +1,46 @@
+"""Every finding names a standard command that shows its evidence, in the right network namespace."""
+
+import re
+from collections.abc import Iterator
+
+import pytest
+
+from bot.adapters.files.playbooks import cases
+from bot.core.report.report import Finding
+from bot.core.visit.snapshot import Snapshot
+from bot.probes.netns import NetnsFacts
+from tests.playbooks.shipped import PROBES, SPECS, load_shipped, read_cases
+
+DIAGNOSED = [name for name, spec in SPECS.items() if not (spec.on_path and spec.on_request)]
+NAMESPACED = re.compile(r"(?:ss|nstat|tc|ipvsadm|conntrack) ")
+
+
+def list_findings(name: str) -> Iterator[tuple[Snapshot, Finding]]:
+    playbook = load_shipped()[name]
+    for file, case in read_cases(name).items():
+        seen = cases.replay_visit(case, file, playbook, PROBES)
+        for finding in cases.diagnose_case_snapshot(seen, case, file, playbook, PROBES).findings:
+            yield seen, finding
+
+
+@pytest.mark.parametrize("name", DIAGNOSED)
+def test_every_finding_has_keywords_and_a_command(name: str) -> None:
+    findings = SPECS[name].findings
+    assert [one.id for one in findings if not one.keywords] == []
+    assert {one.id for one in findings if not one.inspect} <= {"logs-not-searched"}  # it has nothing to show
+
+
+@pytest.mark.parametrize("name", DIAGNOSED)
+def test_commands_enter_the_namespace_of_their_finding(name: str) -> None:
+    for seen, finding in list_findings(name):
+        facts = seen.facts("netns")
+        namespace = facts.namespaces.get(finding.scope.get("netns", "")) if isinstance(facts, NetnsFacts) else None
+        if namespace is None:
+            continue
+        for command in finding.inspect:
+            if namespace.host:
+                assert not command.startswith("nsenter"), finding.id
+            elif command.startswith("nsenter"):
+                assert command.startswith(f"nsenter -t {namespace.pid} -n "), finding.id
+            else:
+                assert not NAMESPACED.match(command), finding.id
