@@ -12,6 +12,8 @@ from bot.probes.netns import NetnsFacts
 from tests.playbooks.shipped import PROBES, SPECS, load_shipped, read_cases
 
 DIAGNOSED = [name for name, spec in SPECS.items() if not (spec.on_path and spec.on_request)]
+WITHOUT_COMMAND = {"logs-not-searched", "expected-path-unanswered"}
+"""The first has nothing to show, and no standard tool tests an arbitrary UDP service."""
 NAMESPACED = re.compile(r"(?:ss|nstat|tc|ipvsadm|conntrack) ")
 
 
@@ -27,7 +29,7 @@ def list_findings(name: str) -> Iterator[tuple[Snapshot, Finding]]:
 def test_every_finding_has_keywords_and_a_command(name: str) -> None:
     findings = SPECS[name].findings
     assert [one.id for one in findings if not one.keywords] == []
-    assert {one.id for one in findings if not one.inspect} <= {"logs-not-searched"}  # it has nothing to show
+    assert {one.id for one in findings if not one.inspect} <= WITHOUT_COMMAND
 
 
 @pytest.mark.parametrize("name", DIAGNOSED)

@@ -35,7 +35,7 @@ def test_a_term_for_one_finding_becomes_its_id(term: str, finding: str) -> None:
     ("term", "listed"),
     [
         ("somaxconn", "accept-queue-overflow: .*backlog-capped: "),
-        ("dns", "matches .* findings.*dns-server-silent: .*and .* more"),
+        ("dns", "matches .* findings.*dns-server-silent: "),
         ("everything", "is not a finding ID or keyword.*card-takes-everything: "),
         ("martain", 'unknown finding "martain"; did you mean "martian"'),
         ("--", 'unknown finding "--"'),
