@@ -216,7 +216,7 @@ findings:
       # Excludes rules for other ports or the other address family.
       able: >-
         packet_filter.denials.filter(d, "input" in d.hooks && d.family in ["", family]
-        && (!d.rule.contains("port") || d.rule.contains(port)))
+        && (!d.rule.matches("[ -][sd]?ports? [!0-9{@]") || d.rule.contains(port)))
       denying: able.filter(d, d.packets != null)
     # Unsolicited connections are dropped all the time, so only clients on this machine count.
     where: (c.netns == host || c.netns in packet_filter.guests) && c.state == "SYN-SENT" && c.peer_address in packet_filter.addresses && servers.size() > 0
@@ -507,13 +507,14 @@ findings:
       # may be blocked on purpose, so a connection in that family must be waiting.
       able: >-
         packet_filter.denials.filter(d, "input" in d.hooks
-        && d.rule.matches("^(policy|drop|reject|-A [^ ]+( -i [^ ]+)? -j)")
+        && d.rule.matches("^(policy|drop|reject|-A [^ ]+( -i [^ ]+)?( -m comment --comment (\"[^\"]*\"|[^ ]+))?( -i [^ ]+)? -j)")
         && (!packet_filter.accepts_answers || (d.family in packet_filter.stateless && d.family in waiting)))
       denying: able.filter(d, d.packets != null)
     where: packet_filter.looked && (!packet_filter.accepts_answers || size(packet_filter.stateless) > 0)
     when: >-
-      able.size() > 0 && delta(host, "TCPSynRetrans") > 0
-      && (denying.size() > 0 || unknown("the rules for incoming packets have no counters"))
+      delta(host, "TCPSynRetrans") > 0 && (able.size() > 0
+      ? denying.size() > 0 || unknown("the rules for incoming packets have no counters")
+      : packet_filter.denials.exists(d, "input" in d.hooks && d.unfamiliar && unknown("this rule may drop replies: " + d.rule)))
     whole: false
     severity: critical
     present_only: It needs connections that are waiting for a reply now. Past drops are reported as `packets-filtered`.

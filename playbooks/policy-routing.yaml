@@ -20,7 +20,7 @@ findings:
       main: 'r.family == "ipv6" ? routes.namespaces[host].default6 : routes.namespaces[host].default4'
       way: 'size(main) > 0 ? main[0].interface : "no interface"'
     where: r.interface != "" && r.table != "" && !(r.table in ["main", "local", "default"])
-    when: r.routes == 0
+    when: 'r.routes == null ? unknown("not all routes could be read") : r.routes == 0'
     whole: false
     severity:
       # If the main table uses the same interface, replies take the same path anyway.

@@ -560,7 +560,8 @@ findings:
       reading them in time, so its socket buffer is overflowing." : stalled.size() > 0 ? "keepalived on " +
       stalled.join(", ") + " stalled at those times, according to its own timers, and sent its adverts late. The network
       is not the cause." : mates.size() > 0 ? "Neither this host nor the sender (" + mates.join(", ") + ") logged a
-      stall, so the adverts were lost in transit, unless the sender is older than keepalived 2.1, which logs none. Check for multicast snooping without a querier, ports that do not
+      stall, so the adverts were lost in transit, unless the stalls were not logged: keepalived logs those of over a
+      second, and only since version 2.1. Check for multicast snooping without a querier, ports that do not
       flood multicast, rules that block protocol 112, and packet loss." : "keepalived on this host did not stall. To
       tell whether the sender stalled" + (r.late_inferred ? ", was restarted," : "") + " or the network lost the adverts, diagnose both hosts together."} No fix is
       proposed, because this host is only the receiver.

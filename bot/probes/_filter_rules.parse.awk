@@ -23,8 +23,9 @@
   }
   tool != "nft" && /^\[/ {
     split(substr($1, 2), part, ":"); count = part[1]; chain = $3; sub(/^[^ ]* /, "")
+    text = $0; gsub(/\\./, ""); gsub(/"[^"]*"/, "")
     if (/ESTABLISHED|--syn|--tcp-flags|--sport/ && / -j ACCEPT/) answers[tool "\t" table]
-    if (/ -j (DROP|REJECT)( |$)|--hitcount|-above /) deny(count, $0)
+    if (/ -j (DROP|REJECT)( |$)|--hitcount|-above /) deny(count, text)
     if (match($0, / -[jg] [^ ]+/)) calls(substr($0, RSTART + 4, RLENGTH - 4))
     next
   }

@@ -25,6 +25,7 @@ UNRESOLVED = "unresolved"
 """The statement that stands for lines that were not understood or not read."""
 MAX_FILES = 1_000
 """Maximum number of files, and of lines that include files. Each such line is compared with every file name."""
+SELECT_LINES = read_script(__name__, "_keepalived_files.select_lines.awk")
 _VARIABLE = re.compile(r"\$\{?([A-Za-z_][A-Za-z0-9_]{0,63})\}?")
 _DEFINED = re.compile(r"\$([A-Za-z_][A-Za-z0-9_]{0,63})=(.{0,200})")
 
@@ -40,7 +41,7 @@ def define_readers(awk_filter: str, max_bytes: int) -> str:
         "_keepalived_files.read_files.sh",
         DEFAULT_CONFIG=DEFAULT_PATH,
         MAX_CONFIG_BYTES=max_bytes,
-        CONFIG_FILTER=read_script(__name__, "_keepalived_files.select_lines.awk") + awk_filter,
+        CONFIG_FILTER=SELECT_LINES + awk_filter,
         DROP_UNUSED=read_script(__name__, "_keepalived_files.drop_unused.awk"),
     )
     return read_script(

@@ -18,7 +18,8 @@ print_file() ( # absolute path, levels of includes left; fails if a file could n
 )
 
 read_option() { # letter, long name; prints its last value
-  { option_values "-[CDGIPRVXdln]*$1|--$2"; printf '%s\n' "$arguments" | sed -n "s/^-$1\\(.\\)/\\1/p"; } | tail -n 1
+  flags='-[CDGIPRVXdln]*'
+  { option_values "$flags$1|--$2"; printf '%s\n' "$arguments" | sed -n "s/^$flags$1\\(.\\)/\\1/p"; } | tail -n 1
 }
 
 hostname=${2:-$(uname -n)}

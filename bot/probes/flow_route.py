@@ -204,6 +204,7 @@ SCRIPT = (
 _SETTINGS = 5
 """Number of fields that describe the connection in the `asked` line. The sysctl values follow them."""
 _NEIGHBOUR_STATES = ("REACHABLE", "STALE", "DELAY", "PROBE", "FAILED", "INCOMPLETE", "PERMANENT", "NOARP", "NONE")
+_UNRESOLVED = "the name does not resolve"
 _MAC = re.compile(r"[0-9a-f]{2}(?::[0-9a-f]{2}){5}")
 
 
@@ -239,7 +240,7 @@ def parse(readings: Sequence[Reading], _seen: JoinedFacts) -> FlowRouteFacts:
             case _:
                 raise ParseError(f"expected a route, got {line[:60]!r}")
     if "forth" not in routes and not names:
-        routes["forth"] = {"answer": "1 the name does not resolve"}
+        routes["forth"] = {"answer": f"1 {_UNRESOLVED}"}
     if "forth" not in routes or len(asked) <= _SETTINGS:
         raise ParseError("the output contains no route")
     to, port, protocol, source, card, forwards, *filters = asked
@@ -276,6 +277,8 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
     link, neighbour = lines.get("link", ""), lines.get("neighbour", "")
     status, _, said = lines["answer"].partition(" ")
     if status != "0":
+        if "answers: " not in said and said != _UNRESOLVED:  # only the kernel's own error means that there is no route
+            raise ParseError(f"`ip route get` failed: {said[:80]!r}")
         reason = said.rpartition("answers: ")[2].strip() or "no reason"
         blackhole = require_address(lines["blackhole"]) if "blackhole" in lines else ""
         return RouteAnswer(outcome="refused", reason=sanitize_text(reason, 120), blackhole=blackhole)

@@ -9,7 +9,7 @@ if [ "$flow_port" != 0 ]; then
   # old versions of ss lack -H
   # shellcheck disable=SC2086 # split into words on purpose
   found=$(at ss -H $kind "sport = :$flow_port" 2>/dev/null || at ss $kind "sport = :$flow_port") || exit
-  printf '%s\n' "$found" | sed -n 's/^ *\([0-9]\)/LISTEN \1/; /^[A-Z]*  *[0-9]/s/^/listen /p'
+  printf '%s\n' "$found" | sed -n 's/^ *\([0-9]\)/LISTEN \1/; /:[0-9][0-9]* /s/^/listen /p'
   case $flow_to in *:*) end="[$flow_to]" ;; *) end=$flow_to ;; esac
   prepare_unprivileged
   # shellcheck disable=SC2086 # split into words on purpose

@@ -18,7 +18,7 @@ from typing import Self
 from pydantic import Field
 
 from bot.core.firewall.decision import parse_ruleset
-from bot.core.firewall.rules import find_owner, find_service, remove_unfamiliar
+from bot.core.firewall.rules import UNKNOWN, Ruleset, find_owner, find_service, remove_unfamiliar
 from bot.core.path.internal import is_internal
 from bot.core.text import sanitize_text
 from bot.core.visit.counters import MACHINE, CounterFacts, Increase, Totals, name_item
@@ -36,7 +36,13 @@ from bot.core.visit.probe import (
 )
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
-from bot.probes._blocked import BlockedListener, find_blocked_listeners, list_neighbor_denials, list_reachable_denials
+from bot.probes._blocked import (
+    BlockedListener,
+    find_blocked_listeners,
+    list_neighbor_denials,
+    list_reachable_denials,
+    name_rule,
+)
 from bot.probes._filter_rules import PRINT_RULES, PRUNE_RULES, READ_RULES
 from bot.probes._text import FIND_IP, parse_address_row, parse_number, require_evidence, require_tools
 from bot.probes._translated import (
@@ -95,6 +101,8 @@ class Denial(Facts):
     """The single destination ports that the rule names."""
     surge: bool = False
     """Only between visits: whether it denied far more than is usual for it, going by its earlier total."""
+    unfamiliar: bool = False
+    """Whether it has a condition that netdiag cannot evaluate."""
 
 
 class RuleTotal(Denial):
@@ -194,6 +202,7 @@ _DENIAL = re.compile(
 _STOPPED = re.compile(r"stopped (\d{1,20}) (tcp|udp) src=([\da-f.:]{7,39}) dst=([\da-f.:]{7,39}) sport=\d+ dport=\d+")
 _SINGLE_SOURCE = re.compile(r"(?<!! )(?:-s|ip6? saddr) ([\da-f.:]+)(?:/32|/128)? ")
 _PORTS = re.compile(r"(?<!! )(?:--dports?|dport) (\d[\d,:-]*|\{[^}]*\})")
+_QUOTED = re.compile(r'"(?:[^"\\]|\\.)*+"')
 _DENYING = re.compile(r"\b(drop|reject)\b", re.IGNORECASE)
 
 
@@ -226,6 +235,7 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
             parsed.denials += [uncounted[key] for key in likely if key in uncounted]
         silencing = list_neighbor_denials(ruleset, parsed.interfaces)
         if familiar := remove_unfamiliar(ruleset):
+            parsed.denials = _mark_unfamiliar(parsed.denials, ruleset)
             would_block = (
                 len(find_blocked_listeners(familiar, growth, parsed.interfaces, parsed.recent, seen)) > len(blocked)
                 or len(find_blocked_forwards(familiar, growth, parsed.networks, listening)) > len(forwards)
@@ -266,6 +276,11 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> PacketFilterFacts:
         totals=totals,
         unseen=unseen,
     )
+
+
+def _mark_unfamiliar(denials: Sequence[Denial], ruleset: Ruleset) -> list[Denial]:
+    keys = {name_rule(rule) for chain in ruleset.chains.values() for rule in chain.rules if UNKNOWN in rule.steps}
+    return [one.model_copy(update={"unfamiliar": (one.table, one.chain, one.rule) in keys}) for one in denials]
 
 
 def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[RuleTotal], list[str]]:
@@ -368,7 +383,8 @@ def _find_victims(seen: JoinedFacts, parsed: _Rules, guests: Mapping[str, str]) 
 
 def _build_denial(found: "re.Match[str]") -> Denial:
     count, tool, table, chain, hooks, rule = found.groups()
-    owner, source = find_owner(table, chain, rule), _SINGLE_SOURCE.search(rule)
+    code = _QUOTED.sub("", rule)
+    owner, source = find_owner(table, chain, code), _SINGLE_SOURCE.search(code)
     return Denial(
         tool=tool,
         table=sanitize_text(table, 80),
@@ -376,13 +392,13 @@ def _build_denial(found: "re.Match[str]") -> Denial:
         hooks=list(dict.fromkeys(hooks.split())),
         rule=sanitize_text(rule, 200),
         packets=None if count == "-" else parse_number(count),
-        rejects=re.search(r"\breject\b", rule, re.IGNORECASE) is not None,
+        rejects=re.search(r"\breject\b", code, re.IGNORECASE) is not None,
         network_policy=owner == "NetworkPolicy",
         owner=owner,
         service=find_service(rule.partition('--comment "')[2])[:130] if " has no " in rule else "",
         client=source[1] if source and is_internal(source[1]) else "",
         family=_find_family(f"{tool} {table}"),
-        ports=_list_ports(rule),
+        ports=_list_ports(code),
     )
 
 

@@ -25,8 +25,9 @@ class RouteRule(Facts):
     """The packets that it matches, as `ip rule` prints them: "from 192.0.2.10", "not from all fwmark 0x1"."""
     table: str
     """Name or number of the routing table that it looks up; empty for other actions."""
-    routes: int
-    """Number of routes of its address family in that table. Only the first 20,000 routes of a host are counted."""
+    routes: int | None
+    """Number of routes of its address family in that table, among the host's first 20,000. Null if none was found, but
+    not all routes were read."""
     interface: str
     """The interface with a source address that the rule selects; empty if it selects none of the host's addresses."""
     family: str = "ipv4"
@@ -66,6 +67,7 @@ def _parse_rules(text: str, family: str) -> Iterator[RouteRule]:
     rules, _, rest = text.partition("\n\n")
     tables = {found[1]: parse_number(found[2]) for line in rest.splitlines() if (found := _TABLE.fullmatch(line))}
     held = {row[1].partition("/")[0]: row[0] for line in rest.splitlines() if (row := parse_address_row(line))}
+    uncounted = None if "incomplete" in rest.splitlines() else 0
     for line in rules.splitlines():
         if (found := _RULE.fullmatch(line)) is None:
             raise ParseError(f"expected a routing rule, got {line[:60]!r}")
@@ -76,7 +78,7 @@ def _parse_rules(text: str, family: str) -> Iterator[RouteRule]:
                 priority=parse_number(found[1]),
                 selector=sanitize_text(selector, 200),
                 table=sanitize_text(table, 60),
-                routes=tables.get(table, 0),
+                routes=tables.get(table, uncounted),
                 interface=sanitize_text(_find_interface(selector, held), 60),
                 family=family,
             )

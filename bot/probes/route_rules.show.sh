@@ -7,7 +7,7 @@ describe() { # option for the address family
   echo
   $ip -o "$1" route show table all | head -n 20000 | awk '
     { table = "main"; for (i = 1; i < NF; i++) if ($i == "table") table = $(i + 1); routes[table]++ }
-    END { for (table in routes) print table, routes[table] }'
+    END { for (table in routes) print table, routes[table]; if (NR == 0 || NR == 20000) print "incomplete" }'
   $ip -o "$1" addr show
 }
 rules=$($ip -4 rule show) && describe -4 || exit

@@ -22,6 +22,7 @@ $NET=10.0.1
 global_defs
 {
   smtp_server s3cret
+  vrrp_mcast_group4 224.0.0.81
 }
 vrrp_script check { script "/bin/check s3cret" }
 vrrp_instance VI_1
@@ -65,5 +66,5 @@ def test_the_filter_keeps_the_routers_and_nothing_else(awk: str, tmp_path: Path)
     (router,) = parse_routers({"main": sent}, "main")
     assert (router.interface, router.priority, router.vrid, router.interval) == ("eth0", 150, 51, 0.5)
     assert (router.addresses, router.peers) == (["10.0.0.9", "10.0.1.9", "fd00::9"], ["10.0.0.2"])
-    assert (router.tracked, router.preempt) == (["check"], False)
+    assert (router.tracked, router.preempt, router.multicast_group) == (["check"], False, "224.0.0.81")
     assert send("root:$y$j9T$s3cret:19700:0:99999:7:::\n-----BEGIN KEY-----\nb3BlbnNzaC1rZXk\ntoken: s3cret\n") == ""

@@ -2,6 +2,7 @@
 
 import os
 import shutil
+import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
 
@@ -10,6 +11,7 @@ import pytest
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
+from bot.probes._filter_rules import READ_RULES
 from bot.probes.packet_filter import MIN_EVER, PacketFilterFacts
 from tests.core.firewall.lab import build_lab
 
@@ -95,3 +97,9 @@ def test_the_totals_of_a_rule_are_read_after_it_has_stopped_denying(awk: str, ru
     assert facts.lost_ever == rule.packets
     assert rule.packets is not None
     assert rule.packets >= 2 * MIN_EVER
+
+
+def test_the_comment_of_a_rule_does_not_make_it_a_denial() -> None:
+    rules = 'tool iptables\n*filter\n[7:0] -A INPUT -m comment --comment "not -j DROP yet" -j ACCEPT\n'
+    program = READ_RULES + "function deny(count, text) { print text }"
+    assert subprocess.check_output(["awk", program], input=rules, text=True) == "tool iptables\n"

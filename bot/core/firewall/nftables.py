@@ -39,11 +39,16 @@ def parse_nftables(lines: Sequence[str], into: Ruleset) -> None:
             _skip(into, item)
 
 
+def strip_comment(line: str) -> str:
+    """Remove a `#` comment. nft appends some of its own, such as `# progname firewalld`."""
+    return _CODE.findall(line)[0] if "#" in line else line
+
+
 def _split_blocks(lines: Sequence[str], into: Ruleset) -> list[str | _Block]:
-    """Nest the lines, without their comments. nft appends some of its own, such as `# progname firewalld`."""
+    """Nest the lines. A block that is not closed is reported as unread."""
     blocks = [_Block("")]
     for printed in lines:
-        line = "".join(_CODE.findall(printed)[:1]).strip()
+        line = strip_comment(printed).strip()
         if line == "}" and len(blocks) > 1:
             blocks.pop()
         elif line.endswith(" {"):

@@ -25,7 +25,7 @@ from bot.core.visit.unprivileged import split_not_read
 from bot.probes._cgroup import parse_cgroup
 from bot.probes._keepalived_files import Budget
 from bot.probes._text import InNamespace, measure_seconds, parse_number, parse_start_time, require_evidence
-from bot.probes.keepalived.config import VirtualRouter, parse_routers
+from bot.probes.keepalived.config import STANDARD_GROUPS, VirtualRouter, parse_routers
 from bot.probes.keepalived.reading import (
     KeepalivedReading,
     NamespaceAddresses,
@@ -67,7 +67,7 @@ class VrrpRouter(InNamespace):
     networks: list[str]
     """Networks of the interface's own addresses. Routers can only conflict if they share one."""
     multicast_group: str = "224.0.0.18"
-    """Destination of its multicast adverts: "224.0.0.18", or "ff02::12" for IPv6."""
+    """Destination of its multicast adverts: by default "224.0.0.18", or "ff02::12" for IPv6."""
     version: int = 2
     """VRRP version, 2 or 3. Only version 2 rejects adverts with another interval."""
 
@@ -94,7 +94,8 @@ class VrrpInstance(VrrpRouter):
     tracked: list[str]
     """Scripts, processes and interfaces that influence its priority or state."""
     joined: bool
-    """Whether the interface is a member of `multicast_group` (/proc/net/igmp, igmp6); always true with unicast."""
+    """Whether the interface is a member of `multicast_group` (/proc/net/igmp, igmp6); always true with unicast, and
+    with a group that is not the standard one."""
     multicast_in: int | None
     """Multicast packets of its address family that the namespace received during the visit; null if unknown."""
     multicast_out: int | None
@@ -247,14 +248,14 @@ def _build_instance(
         master_down=round(router.master_down, 3),
         preempt=router.preempt,
         addresses=addresses,
-        multicast_group="ff02::12" if router.ipv6 else "224.0.0.18",
+        multicast_group=router.multicast_group,
         version=3 if router.ipv6 else router.version,
         held=[address for address in addresses if address in begun and address in ended],
         passing=[address for address in addresses if (address in begun) != (address in ended)],
         networks=_find_own_networks(here, router),
         peers=router.peers,
         tracked=[sanitize_text(name, 64) for name in router.tracked],
-        joined=bool(router.peers) or not joined.isdisjoint(links),
+        joined=bool(router.peers) or router.multicast_group not in STANDARD_GROUPS or not joined.isdisjoint(links),
         multicast_in=_compute_increase(before, after, f"{prefix}InMcastPkts"),
         multicast_out=_compute_increase(before, after, f"{prefix}OutMcastPkts"),
         adverts_dropped=max(0, last.drops.get(pid, 0) - first.drops.get(pid, 0)),

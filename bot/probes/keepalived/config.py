@@ -11,6 +11,7 @@ __all__ = ["MAX_DEPTH", "MAX_FILES", "MAX_LINES", "VirtualRouter", "parse_router
 
 MAX_LIST_ENTRIES = 256
 """Limit on the virtual addresses of one instance, on its peers, and on what it tracks."""
+STANDARD_GROUPS = ("224.0.0.18", "ff02::12")
 _VIPS = frozenset({"virtual_ipaddress", "virtual_ipaddress_excluded"})
 _TRACKS = frozenset({"track_script", "track_process", "track_interface", "track_file", "track_bfd"})
 
@@ -32,6 +33,13 @@ class VirtualRouter:
     vmac: str = ""
     cut: bool = False
     """Whether one of its lists had more than `MAX_LIST_ENTRIES` entries."""
+    groups: list[str] = field(default_factory=list)
+    """The multicast groups that replace VRRP's own, of any address family. The last one of a family counts."""
+
+    @property
+    def multicast_group(self) -> str:
+        default = STANDARD_GROUPS[self.ipv6]
+        return next((group for group in reversed(self.groups) if (":" in group) == self.ipv6), default)
 
     @property
     def ipv6(self) -> bool:
@@ -49,6 +57,7 @@ def parse_routers(files: Mapping[str, str], main: str, budget: Budget | None = N
     numbered = {name: list(enumerate(text.splitlines(), 1)) for name, text in files.items()}
     found: list[VirtualRouter] = []
     version = 2
+    groups: dict[str, list[str]] = {}
     path: list[list[str]] = []
     here: VirtualRouter | None = None
     for line, _, _ in read_statements(numbered, main, budget or Budget()):
@@ -64,10 +73,13 @@ def parse_routers(files: Mapping[str, str], main: str, budget: Budget | None = N
             _apply_setting(here, path[-1][0] if path and path[-1] else "", words)
         elif words[:1] == ["vrrp_version"]:
             version = _parse_number(words[1:], 2)
+        elif words[:1] in (["vrrp_mcast_group4"], ["vrrp_mcast_group6"]):
+            groups[words[0]] = _parse_address(words[-1])
         if opens and len(path) < MAX_DEPTH:
             path.append(words)
             if words[:1] == ["vrrp_instance"]:
                 here = VirtualRouter(name=words[1] if len(words) > 1 else "", version=version)
+                here.groups = [group for one in groups.values() for group in one]
                 found.append(here)
     return found
 
@@ -94,6 +106,8 @@ def _apply_setting(router: VirtualRouter, block: str, words: Sequence[str]) -> N
                 router.interval = _parse_seconds(rest)
             case "use_vmac" if rest:
                 router.vmac = rest[0]
+            case "mcast_dst_ip" if rest:
+                router.groups = _parse_address(rest[0])
             case "nopreempt":
                 router.preempt = False
 

@@ -5,7 +5,8 @@
 
   function is_setting(word) {
     return word ~ /^(include[a-z]?|vrrp_(instance|version)|interface|virtual_router_id|priority|version|advert_int)$/ ||
-      word ~ /^(use_vmac|nopreempt|virtual_ipaddress(_excluded)?|unicast_peer|track_[a-z]+)$/
+      word ~ /^(use_vmac|nopreempt|virtual_ipaddress(_excluded)?|unicast_peer|track_[a-z]+)$/ ||
+      word ~ /^(vrrp_mcast_group[46]|mcast_dst_ip)$/
   }
   function keep(text,   word) { # a statement without braces
     sub(/^[ \t]+/, "", text)

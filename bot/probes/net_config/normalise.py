@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
+from bot.core.firewall.nftables import strip_comment
 from bot.core.hosts.routing import format_route_key, is_default_route
 from bot.core.text import sanitize_text
 
@@ -93,7 +94,8 @@ def _list_routes(lines: Sequence[str], family: str) -> Iterator[tuple[str, str]]
 def list_firewall_rules(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
     """(table and chain, rule) from iptables-save or `nft list ruleset`. A chain's policy counts as a rule."""
     table = chain = ""
-    for line in lines:
+    for printed in lines:
+        line = printed if printed.startswith("-A ") else strip_comment(printed)
         match _COUNTERS.sub("", line).split():
             case ["table", *names, "{"]:
                 table, chain = " ".join(names), ""
@@ -107,7 +109,7 @@ def list_firewall_rules(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
                 yield f"{table} {name}", " ".join(rule)
             case ["type", *_, "policy", "accept;"]:
                 pass  # iptables-nft creates a built-in chain with its first rule
-            case rule if chain and line.startswith("\t\t") and not _GENERATED.search(chain + line):
+            case rule if rule and chain and line.startswith("\t\t") and not _GENERATED.search(chain + line):
                 yield f"{table} {chain}", " ".join(rule)
 
 

@@ -59,6 +59,8 @@ families=; case $PLAN in *.*) families=ip ;; esac; case $PLAN in *:*) families="
   # NAT to the host itself, or to a range
   /REDIRECT|redirect|NETMAP|\.[0-9]+-[0-9]+\.|:[0-9a-f]+]?-\[?[0-9a-f]+:[0-9a-f]*:/ { tell(); next }
   {
+    # tell() shortens the line, and a map can have any number of backends
+    for (a in address) if (index(substr($0, 550), a) && !named[a]++) print (a ~ /:/ ? "rule6 " : "rule ") a
     for (a in address) if (index($0, a)) { tell(); next }
     if (/udp/) for (p in port) if (index($0, p)) { tell(); next }
   }'

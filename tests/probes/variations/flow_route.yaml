@@ -105,6 +105,6 @@ no-real-servers-3:
     - old: "name 10.96.1.2"
       new: "back 10.96.1.2"
   facts:
-    - 'addresses = []'
-    - 'back.interface = ""'
-    - 'back.reason = "no reason"'
+    - 'addresses = absent'
+    - 'back.interface = absent'
+    - 'back.reason = absent'

@@ -14,8 +14,8 @@ facts:
   seconds: 1.55
   accepts_answers: true
   addresses: [192.0.2.10]
-  denials.0: {tool: iptables, table: filter, chain: own, hooks: [forward, input], rule: -A own -i cni0 -j REJECT --reject-with icmp-port-unreachable, packets: 674, rejects: true, network_policy: false, owner: "", service: "", client: "", family: ipv4, neighbor_discovery: false, ports: [], surge: false}
+  denials.0: {tool: iptables, table: filter, chain: own, hooks: [forward, input], rule: -A own -i cni0 -j REJECT --reject-with icmp-port-unreachable, packets: 674, rejects: true, network_policy: false, owner: "", service: "", client: "", family: ipv4, neighbor_discovery: false, ports: [], surge: false, unfamiliar: false}
   denials.1.rule: policy DROP
-  denials.2: {tool: nft, table: inet own, chain: in, hooks: [input], rule: tcp dport 25 drop, packets: 5, rejects: false, network_policy: false, owner: "", service: "", client: "", family: "", neighbor_discovery: false, ports: [25], surge: false}
+  denials.2: {tool: nft, table: inet own, chain: in, hooks: [input], rule: tcp dport 25 drop, packets: 5, rejects: false, network_policy: false, owner: "", service: "", client: "", family: "", neighbor_discovery: false, ports: [25], surge: false, unfamiliar: false}
   denials.3.network_policy: true
   denials.4.packets: null
