@@ -98,6 +98,33 @@ def test_wget_follows_no_redirect_from_kube_proxys_port(host: LogHost, status: s
     assert serve_metrics(host, response, hide_curl) == metrics
 
 
+@pytest.mark.skipif(not shutil.which("busybox"), reason="needs busybox")
+@pytest.mark.parametrize("status", ["200 OK", "302 Found"])
+def test_busybox_reads_the_metrics_and_follows_no_redirect(host: LogHost, status: str) -> None:
+    hide_tools = "for tool in $(type -aP curl wget); do mount --bind /dev/null $tool; done"
+    response = rf"b'HTTP/1.0 {status}\r\nLocation: /other\r\n\r\n' + metric % 1"
+    assert serve_metrics(host, response, hide_tools) == ["1"]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "priority"), [("", "150"), ("-i standby", "90"), ("--config-id=standby", "90"), ("-nistandby", "90")]
+)
+def test_conditional_lines_follow_the_config_id_or_hostname(host: LogHost, arguments: str, priority: str) -> None:
+    setup = f"""{START}
+        printf 'vrrp_instance a {{\\n@web priority 150\\n@standby priority 90\\n}}\\n' >/srv/conf
+        cp /bin/dash /srv/keepalived
+        unshare --uts sh -c 'hostname web.example; exec /srv/keepalived -c "sleep 99; :" x -f /srv/conf {arguments}' &
+        pid=$!; until grep -q keepalived /proc/$pid/comm; do sleep 0.05; done"""
+    script = f'PLAN="keepalived $pid" SAMPLE=1\n{catalog()["keepalived"].script}'
+    assert re.findall(r"(?m)^priority (.*)", host.run(setup, script)) == [priority]
+
+
+def test_a_vrrp_socket_shows_a_keepalived_with_another_name(host: LogHost) -> None:
+    setup = 'start_process 0 renamed "import socket; held = socket.socket(socket.AF_INET, socket.SOCK_RAW, 112)"'
+    script = f"PLAN=keepalived SAMPLE=3\n{catalog()['keepalived'].script}"
+    assert ["vrrp-socket" in host.run(one, script).splitlines() for one in (setup, ":")] == [True, False]
+
+
 def read_machine(host: LogHost, arguments: str) -> list[str]:
     """Return the options that the probe prints for a user's QEMU."""
     setup = f"""{START}

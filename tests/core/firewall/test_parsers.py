@@ -83,3 +83,51 @@ def test_a_table_that_is_cut_short_makes_the_verdict_unknown(path: Path) -> None
 
 def test_chains_that_call_each_other_make_the_verdict_unknown() -> None:
     assert judge(NFT.format("accept", "jump c")) == "unknown"
+
+
+RETURNING = {
+    "nft": "tool nft\ntable inet t {{\nchain empty {{\n}}\nchain c {{\n"
+    "type filter hook input priority filter; policy accept;\n{} empty\ndrop\n}}\n}}",
+    "iptables": "tool iptables\n*filter\n:INPUT ACCEPT\n:empty -\n-A INPUT {} empty\n-A INPUT -j DROP\nCOMMIT",
+}
+
+
+@pytest.mark.parametrize(("tool", "jump", "goto"), [("nft", "jump", "goto"), ("iptables", "-j", "-g")])
+def test_a_goto_does_not_return_to_the_calling_chain(tool: str, jump: str, goto: str) -> None:
+    assert (judge(RETURNING[tool].format(jump)), judge(RETURNING[tool].format(goto))) == ("drop", "accept")
+
+
+def test_a_goto_in_a_verdict_map_does_not_return_either() -> None:
+    rules = RETURNING["nft"].replace("{} empty", "tcp dport vmap {{ 80 : {} empty }}")
+    assert (judge(rules.format("jump")), judge(rules.format("goto"))) == ("drop", "accept")
+
+
+DROPS = NFT.format("accept", "tcp dport 80 drop")
+OUTPUT_CHAIN = "chain o {{\ntype filter hook output priority filter; policy accept;{}\n}}\nchain c {{"
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "verdict"),
+    [
+        ("table inet t {", "table inet t { # progname firewalld\nflags owner,persist", "drop"),
+        ("table inet t {", "table inet t {\nzz 7\nzz object {\nsize 7\n}", "drop"),
+        ("chain c {", OUTPUT_CHAIN.format(" zz 7;"), "drop"),
+        ("chain c {", OUTPUT_CHAIN.format("\nzz {\naccept\n}"), "drop"),
+        ("tcp dport 80 drop", "tcp dport 22 zz 7\ntcp dport 80 drop\nzz 7", "drop"),
+        ("tcp dport 80 drop", "zz 7\ntcp dport 80 drop", "unknown"),
+        ("policy accept;", "policy accept; zz 7;", "unknown"),
+        ("hook input", "hook zz", "unknown"),
+        ("chain c {", "zz c {", "unknown"),
+        ("table inet t {", "zz inet t {", "unknown"),
+    ],
+)
+def test_an_unfamiliar_line_of_nft_affects_only_the_packets_that_may_reach_it(old: str, new: str, verdict: str) -> None:
+    assert judge(DROPS.replace(old, new)) == verdict
+
+
+@pytest.mark.parametrize(
+    ("line", "verdict"),
+    [("zz 7", "drop"), (":OUTPUT ZZ\n-Z OUTPUT zz", "drop"), ("-Z INPUT zz", "unknown"), ("zz -j ACCEPT", "unknown")],
+)
+def test_an_unfamiliar_line_of_iptables_affects_only_the_chain_that_it_names(line: str, verdict: str) -> None:
+    assert judge(IPTABLES.format("ACCEPT", "-j DROP").replace("-A INPUT", f"{line}\n-A INPUT")) == verdict
