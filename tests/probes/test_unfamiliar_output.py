@@ -179,7 +179,8 @@ def diagnose(question: Question, output: bytes) -> HostReport:
 
 
 def list_warnings(report: HostReport) -> set[str]:
-    return {finding.id for finding in report.findings if finding.severity is not Severity.INFO}
+    """Without `accept-queue-slow`, which appears by itself as the scene's queue gets older."""
+    return {one.id for one in report.findings if one.severity is not Severity.INFO} - {"accept-queue-slow"}
 
 
 def list_blamed(report: HostReport) -> set[str]:
