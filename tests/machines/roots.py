@@ -9,10 +9,13 @@ from pathlib import Path
 
 CACHE = Path(os.environ.get("MACHINES_CACHE", "/var/cache/netdiag-machines"))
 RELEASES = {"debian12": "bookworm", "debian13": "trixie"}
+BASE = (
+    "systemd", "systemd-sysv", "systemd-resolved", "dbus", "libpam-systemd", "openssh-server", "iproute2", "procps",
+    "curl", "nginx",
+)  # fmt: skip
 PACKAGES = (
-    "systemd", "systemd-sysv", "systemd-resolved", "dbus", "libpam-systemd", "openssh-server", "sudo", "iproute2",
-    "procps", "curl", "openssl", "python3-venv", "locales", "zsh", "fish", "tcsh", "dnsmasq-base",
-    "nginx", "haproxy", "php-fpm", "gunicorn", "postgresql", "redis-server",
+    *BASE, "sudo", "openssl", "python3-venv", "locales", "zsh", "fish", "tcsh", "dnsmasq-base",
+    "haproxy", "php-fpm", "gunicorn", "postgresql", "redis-server",
     "keepalived", "ipvsadm", "conntrack", "iptables", "ethtool", "ufw", "fail2ban", "python3-systemd",
 )  # fmt: skip
 OPTIONS = (
@@ -21,8 +24,37 @@ OPTIONS = (
     "--dpkgopt=force-unsafe-io",
     "--dpkgopt=path-exclude=/usr/share/man/*",
     "--dpkgopt=path-exclude=/usr/share/doc/*",
-    f"--include={','.join(sorted(PACKAGES))}",
 )
+RECIPES = {
+    **{release: (suite, PACKAGES) for release, suite in RELEASES.items()},
+    "debian13-firewalld": ("trixie", (*BASE, "sudo", "firewalld", "nftables")),
+    "debian13-rust": ("trixie", (*BASE, "sudo")),
+}
+"""The suite and the packages of each root."""
+
+USE_RUST_TOOLS = """
+apt=$(mktemp -d)
+trap 'rm -rf "$apt"' EXIT
+cd "$apt"
+mkdir -p lists/partial cache
+echo 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] http://deb.debian.org/debian sid main' >sid.list
+own="-q -o Dir::Etc::SourceList=$apt/sid.list -o Dir::Etc::SourceParts=- -o Dir::State::Lists=$apt/lists"
+own="$own -o Dir::Cache=$apt/cache -o Dir::State::Status=/dev/null"
+apt-get $own update
+apt-get $own download rust-coreutils sudo-rs libc6
+for package in *.deb; do dpkg-deb --fsys-tarfile "$package" | tar -x --keep-directory-symlink -C "$1"; done
+cd "$1"
+chmod u+s usr/lib/cargo/bin/sudo  # the package does this when it is configured
+for tool in usr/lib/cargo/bin/coreutils/* usr/lib/cargo/bin/sudo usr/lib/cargo/bin/visudo; do
+    for name in "usr/bin/${tool##*/}" "usr/sbin/${tool##*/}"; do [ ! -e "$name" ] || ln -sf "/$tool" "$name"; done
+done
+"""
+"""Links the usual names to uutils and sudo-rs, as Ubuntu does since 25.10.
+
+They come from Debian unstable, with the libc that they need: Debian 13's own uutils is old, and behaves differently.
+"""
+FINISH = {"debian13-rust": USE_RUST_TOOLS}
+"""Scripts that are run on this computer with the new root as their argument."""
 
 
 def cached(name: str, recipe: str, build: Callable[[Path], object]) -> Path:
@@ -40,12 +72,16 @@ def cached(name: str, recipe: str, build: Callable[[Path], object]) -> Path:
 
 
 def root_of(release: str) -> Path:
-    """The root of `debian12` or `debian13`. Machines mount it as the read-only layer of an overlay."""
+    """The root of a name in `RECIPES`. Machines mount it as the read-only layer of an overlay."""
+    suite, packages = RECIPES[release]
+    options = (*OPTIONS, f"--include={','.join(sorted(packages))}")
+    finish = FINISH.get(release, "")
 
     def build(target: Path) -> None:
-        subprocess.run(["mmdebstrap", *OPTIONS, RELEASES[release], target], check=True)
+        subprocess.run(["mmdebstrap", *options, suite, target], check=True)
+        subprocess.run(["sh", "-ec", finish, "sh", target], check=True)
 
-    return cached(release, " ".join(OPTIONS), build)
+    return cached(release, " ".join(options) + finish, build)
 
 
 def remove_tree(path: Path) -> None:

@@ -1,0 +1,69 @@
+"""A host whose coreutils are uutils and whose sudo is sudo-rs, as on Ubuntu 25.10 and later, in root and gate mode."""
+
+import pytest
+
+from bot.core.change.config_test import TIME_LIMIT
+from tests.machines.clients import clients
+from tests.machines.controller import Netdiag
+from tests.machines.machine import Machine
+from tests.machines.test_backlog import SERVERS, read_backlog, start_stalling
+from tests.machines.test_gate import LIMITS, RULES, roll_back
+
+HANG = "#!/bin/sh\nsleep 600\n"
+
+
+@pytest.fixture(scope="module")
+def release() -> str:
+    return "debian13-rust"
+
+
+@pytest.fixture(params=["root mode", "gate mode"])
+def netdiag(controller: Machine, machine: Machine, request: pytest.FixtureRequest) -> Netdiag:
+    assert "uutils" in machine.sh("timeout --version")
+    assert "sudo-rs" in machine.sh("sudo --version 2>&1")
+    installation = Netdiag(controller)
+    installation.add(machine, gate=request.param == "gate mode")
+    machine.write(LIMITS, RULES)
+    return installation
+
+
+def test_every_probe_reads_a_healthy_host(machine: Machine, netdiag: Netdiag) -> None:
+    machine.sh("systemctl start nginx")
+    host = netdiag.diagnose(machine)
+    assert [part for part in host["coverage"] if part["state"] not in ("ok", "absent")] == []
+    assert host["undecided"] == []
+    assert host["status"] == "ok", host["findings"]
+    doctor = netdiag.cli("doctor")
+    assert doctor.status == 0, doctor.text
+
+
+def test_an_overflow_is_fixed_and_rolled_back(machine: Machine, netdiag: Netdiag) -> None:
+    server = SERVERS["nginx"]
+    start_stalling(machine, server)
+    with clients(machine, 8080, rate=server.rate) as load:
+        assert load.measure(4).failed
+        (fix,) = netdiag.diagnose(machine, "listen-queue")["proposals"]
+        result = netdiag.approve(fix["change"])
+        assert (result["state"], result["effect"]) == ("done", "resolved"), result
+        assert read_backlog(machine, server) == 4096
+    roll_back(netdiag, fix["change"])
+    assert machine.sh("sysctl -n net.core.somaxconn") == "128"
+
+
+def test_a_hanging_tool_affects_only_the_checks_that_need_it(machine: Machine, netdiag: Netdiag) -> None:
+    machine.write("/usr/sbin/tc", HANG)
+    machine.sh("chmod +x /usr/sbin/tc")
+    host = netdiag.diagnose(machine, "tx-queue", "routes")
+    assert [part["probe"] for part in host["coverage"] if part["state"] != "ok"] == ["qdisc"]
+    machine.wait_until("! pgrep -f '^sleep 600'", within=10)
+
+
+@pytest.mark.parametrize("session", ["", "setsid"])
+def test_the_time_limit_of_a_step_kills_its_children_with_status_137(machine: Machine, session: str) -> None:
+    def run(command: str) -> str:
+        limited = f"NEW_SESSION={session}; echo input | (exec_with_limit 2 sh -c '{command}') 2>/dev/null; echo $?"
+        return machine.sh("sh", stdin=TIME_LIMIT + limited, within=30)
+
+    assert run("sleep 600 & sleep 600") == "137"
+    machine.wait_until("! pgrep -f '^sleep 600'", within=10)
+    assert run("cat; exit 124") == "input\n124"
