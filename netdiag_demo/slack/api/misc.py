@@ -1,9 +1,12 @@
 """Web API methods about the app itself: tests, Socket Mode, workspace and bot info, validation of blocks."""
 
+from collections.abc import Callable
+from typing import Any
+
 from netdiag_demo.slack.api.call import ApiCall, ApiError, ApiMethod
 from netdiag_demo.slack.model import Json
 from netdiag_demo.slack.state import WorkspaceState
-from netdiag_demo.slack.validation import check_message, check_message_blocks, check_view
+from netdiag_demo.slack.validation import Problem, check_message, check_message_blocks, check_view
 
 
 def api_test(_desk: WorkspaceState, call: ApiCall) -> Json:
@@ -70,8 +73,12 @@ def blocks_validate(_desk: WorkspaceState, call: ApiCall) -> Json:
     if len(given) != 1:
         said = "must provide exactly one of `blocks`, `view`, or `message`"
         raise ApiError("invalid_arguments", response_metadata={"messages": [said]})
-    check = {"blocks": check_message_blocks, "message": check_message, "view": check_view}[given[0]]
-    found = check(call.json(given[0], f"invalid_{given[0]}"))
+    checks: dict[str, Callable[[Any], list[Problem]]] = {
+        "blocks": check_message_blocks,
+        "message": check_message,
+        "view": check_view,
+    }
+    found = checks[given[0]](call.json(given[0], f"invalid_{given[0]}"))
     if found:
         raise ApiError(f"invalid_{given[0]}", errors=[fault.document() for fault in found])
     return {}
