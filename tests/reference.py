@@ -14,6 +14,7 @@ from rich.text import Text
 from typer.core import TyperGroup
 
 from bot import actions
+from bot.adapters.slack.command_table import COMMANDS
 from bot.cli import cli, commands
 from bot.core.change.action_help import ParameterHelp, describe_action
 from bot.core.change.approval import TRANSITIONS
@@ -138,7 +139,17 @@ def describe_transitions() -> Iterator[str]:
     yield from format_table(("From", "Request", "To", "Audit event"), rows)
 
 
+def describe_slack_commands() -> Iterator[str]:
+    rows = []
+    for spec in (spec for spec in COMMANDS if spec.name):
+        aliases = f" Also: {', '.join(map(format_code, spec.aliases))}." if spec.aliases else ""
+        terminal = format_code(spec.terminal) if spec.terminal else ""
+        rows.append((format_code(spec.usage), f"{spec.label}.{aliases}", spec.access.value, terminal))
+    yield from format_table(("Command", "Purpose", "Access", "Terminal equivalent"), rows)
+
+
 PAGES = {
+    "reference/slack.md": describe_slack_commands,
     "reference/commands.md": describe_commands,
     "reference/settings.md": describe_settings,
     "reference/actions.md": describe_actions,

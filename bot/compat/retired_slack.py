@@ -1,7 +1,13 @@
-"""Retired names of the Slack views. Kept apart from `retired`, because importing Slack's libraries is slow."""
+"""Retired names of the Slack front end. Kept apart from `retired`, because importing Slack's libraries is slow."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
+from bot.adapters.slack.command import CommandWord
+from bot.adapters.slack.command_spec import Access, JobKind
+from bot.adapters.slack.command_table import COMMANDS
+from bot.adapters.slack.syntax import ChangeSyntax
+from bot.adapters.slack.typed_names import TypedNames
+from bot.adapters.slack.typed_wishes import TypedWish, read_typed_wish
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import LINE_MAX, Element, Message, context_block, text_run
 from bot.adapters.slack.views.digest import digest_footer, digest_verdict, split_digest
@@ -15,6 +21,17 @@ from bot.core.report.verdict import build_verdict
 from bot.core.sweep.digest import Digest
 from bot.core.sweep.digest_text import ENDED_OR_BETTER
 from bot.core.sweep.sweep import Sweep
+
+USAGE = {spec.word: spec.usage for spec in reversed(COMMANDS) if spec.name and not spec.arguments.action}
+VERBS = {spec.name: spec.arguments.parse.verb for spec in COMMANDS if isinstance(spec.arguments.parse, ChangeSyntax)}
+NOT_FOR_GUESTS = frozenset(spec.word.value for spec in COMMANDS if spec.access is Access.MEMBER)
+SWEEP_WORDS = frozenset(spec.word for spec in COMMANDS if spec.kind is JobKind.CONTROL)
+CHANGE_WORDS = frozenset({CommandWord.AUDIT, CommandWord.UNDO, CommandWord.APPROVE})
+URGENT = sum(spec.essential for spec in COMMANDS)
+
+
+def read_wish_text(verb: str, text: str, names: TypedNames, split: Callable[[str], Sequence[str]]) -> TypedWish:
+    return read_typed_wish(VERBS[verb], text, names, split)
 
 
 def quoted_text(text: str, most: int = LINE_MAX) -> Element:

@@ -10,13 +10,14 @@ import structlog
 from slack_bolt.app.async_app import AsyncApp
 from slack_bolt.authorization import AuthorizeResult
 
+from bot.adapters.slack.command_spec import JobKind
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound.askers import STRANGER_TEXT, AskerCheck
 from bot.adapters.slack.inbound.change_commands import ChangeCommands
 from bot.adapters.slack.inbound.clicks import ClickHandler
 from bot.adapters.slack.inbound.diagnose import DiagnosisCommands
 from bot.adapters.slack.inbound.diff import ReadDiff
-from bot.adapters.slack.inbound.inbox import RUN_KINDS, Inbox, Job
+from bot.adapters.slack.inbound.inbox import RUN_KINDS, Inbox, Job, JobHandler
 from bot.adapters.slack.inbound.listeners import SlackListeners
 from bot.adapters.slack.inbound.notice_clicks import NoticeClicks
 from bot.adapters.slack.inbound.queries import QueryCommands, ReadFaults, ReadHostStates, ReadStatus
@@ -160,18 +161,23 @@ class SlackFront:
         self._timelines = TimelineCommand(api, journal, parts.timeline)
         self.herald = SlackSweepMessages(api, journal, self._cards, self._tuning.pages, silent_channels=parts.silent)
         changes = ChangeCommands(api, desk, journal, directory, self._cards, catalog, clock)
-        replies = Replies(
-            api, self._queries, changes, self._sweep_commands, self._timelines, self._history_pictures, parts.diff
-        )
         wishes = WishCommands(api, desk, journal, directory, self._cards, catalog)
-        handlers = {
-            "wish": wishes.ask,
+        replies = Replies(
+            api,
+            self._queries,
+            changes,
+            self._sweep_commands,
+            self._timelines,
+            self._history_pictures,
+            parts.diff,
+            self._runs,
+            wishes,
+            self._tuning.pages,
+        )
+        handlers: dict[str, JobHandler] = {
+            **{kind.value: replies.dispatch for kind in JobKind},
             "targets": wishes.list_targets,
-            "run": self._runs.ask,
-            "watch": self._runs.watch,
             "interrupted": self._runs.interrupted,
-            "ask": replies.answer_query,
-            "order": replies.run_command,
             "say": replies.send_text,
             "home": replies.publish_home,
             "click": self._clicks.press,

@@ -1,16 +1,15 @@
-"""Defines the Slack commands and their syntax. `parser` turns typed text into them."""
+"""Defines a parsed Slack command. `command_table` lists the commands, and `parser` turns typed text into them."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
 from bot.adapters.slack.typed_names import quote_word
-from bot.adapters.slack.typed_wishes import VERBS, TypedWish, write_wish
-from bot.core.faults import silence
+from bot.adapters.slack.typed_wishes import TypedWish, write_wish
 
 
 class CommandWord(StrEnum):
-    """The commands. RUN starts with a target instead of a keyword, PODS follows a target, FORM is an empty command."""
+    """Identifies a command in a stored job, so a value never changes. FORM is an empty command."""
 
     RUN = "run"
     PODS = "pods"
@@ -43,40 +42,7 @@ class CommandWord(StrEnum):
     EXPECT = "expect"
     EXPECTED = "expected"
     UNEXPECT = "unexpect"
-
-
-USAGE: Mapping[CommandWord, str] = {
-    CommandWord.RUN: "TARGET [playbook ...] [name=value ...] [for 2m]",
-    CommandWord.PODS: "TARGET pods",
-    CommandWord.PATH: "path FROM TO:PORT|URL [capture]",
-    CommandWord.HOSTS: "hosts [TARGET]",
-    CommandWord.HELP: "help",
-    CommandWord.PLAYBOOKS: "playbooks",
-    CommandWord.CHANGES: "changes [HOST]",
-    CommandWord.SWEEPS: "sweeps",
-    CommandWord.SWEEP: "sweep NAME now | pause 2h REASON | resume",
-    CommandWord.SILENCE: f"silence {silence.USAGE}",
-    CommandWord.SILENCES: "silences",
-    CommandWord.UNSILENCE: "unsilence ID",
-    CommandWord.EXPECT: f"expect {silence.EXPECT_USAGE}",
-    CommandWord.EXPECTED: "expected [HOST]",
-    CommandWord.UNEXPECT: "unexpect ID",
-    CommandWord.HALT: "halt REASON",
-    CommandWord.RESUME: "resume",
-    CommandWord.AUDIT: "audit [TARGET] [by PERSON] [since TIME] [until TIME] [csv]",
-    CommandWord.HISTORY: "history HOST",
-    CommandWord.TIMELINE: "timeline TARGET [2h]",
-    CommandWord.DIFF: "diff HOST [2h]",
-    CommandWord.STATUS: "status",
-    CommandWord.SOCKETS: "sockets TARGET",
-    CommandWord.QUEUES: "queues TARGET",
-    CommandWord.PROPOSE: VERBS["propose"].usage,
-    CommandWord.SYSCTL: "sysctl TARGET [KEY]",
-    CommandWord.IPVS_TABLE: "ipvs-table TARGET [ADDRESS]",
-    CommandWord.UNDO: "undo [HOST]",
-    CommandWord.APPROVE: "approve [HOST]",
-    CommandWord.AGAIN: "again",
-}
+    EVIDENCE = "evidence"
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,9 +73,10 @@ class Command:
             return f"{name} {write_wish(wish)}"
         if self.is_watch:
             return f"{replace(self, rest='').typed(name)} for {self.rest}"
+        word = "rollback" if self.word is CommandWord.UNDO else self.word.value
         if self.rest:
-            return " ".join(piece for piece in (name, self.word.value, self.target, self.rest) if piece)
-        pieces = [] if self.word is CommandWord.RUN else [self.word.value]
+            return " ".join(piece for piece in (name, word, self.target, self.rest) if piece)
+        pieces = [] if self.word is CommandWord.RUN else [word]
         pieces += [self.target, *self.playbooks] + [f"{key}={value}" for key, value in self.params.items()]
         return " ".join([name, *(quote_word(piece) for piece in pieces if piece)])
 

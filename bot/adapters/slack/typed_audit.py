@@ -30,10 +30,13 @@ def read_audit_filters(words: Sequence[str], names: TypedNames, usage: str) -> t
             found[last] += f" {word}"
         elif not label and (names.find_target(word) or re.fullmatch(r"[^\d@].*[\d=].*", word)):
             hosts.append(names.find_target(word) or word)
+        elif not label and word.lower() not in ("csv", "me", "today") and names.is_keyword(word):
+            raise RequestError(f'unexpected "{sanitize_text(word, 60)}": {usage}')
         else:
             timed = word[0].isdigit() or word.lower() == "today"
             last = label or ("format" if word.lower() == "csv" else "since" if timed else "by")
-            if last in found or (last == "format" and word.lower() != "csv"):
+            is_prose = last != "by" and not timed and word.lower() != "csv" and names.is_keyword(word)
+            if last in found or is_prose or (last == "format" and word.lower() != "csv"):
                 raise RequestError(f'unexpected "{sanitize_text(word, 60)}": {usage}')
             found[last], label = word.removeprefix("@"), ""
     if label:

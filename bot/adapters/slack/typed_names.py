@@ -7,19 +7,12 @@ from dataclasses import dataclass
 from difflib import SequenceMatcher, get_close_matches
 from fnmatch import fnmatchcase
 
+from bot.adapters.slack.phrasing.vocabulary import FILLER
 from bot.core.errors import RequestError
 from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.hosts.url import is_url
 from bot.core.text import sanitize_text
 
-_FILLER = frozenset((
-    "about", "and", "are", "at", "can", "check", "could", "diagnose", "do", "does", "down", "fine", "for", "from",
-    "healthy", "hello", "hey", "hi", "how", "in", "inspect", "is", "isn't", "list", "look", "me", "my", "now", "of",
-    "ok", "okay", "on", "or", "our", "out", "please", "pls", "run", "see", "show", "since", "slow", "status", "tell",
-    "test", "thanks", "the", "there", "to", "up", "us", "was", "what", "what's", "whats", "why", "with", "wrong",
-    "you", "&",
-))  # fmt: skip
-"""Words that are skipped in a question, unless they are names in the inventory."""
 _SAME_TARGETS = {"everything": "all", "everyone": "all"}
 
 
@@ -34,6 +27,10 @@ class Misread(RequestError):
     def __init__(self, said: str, names: Sequence[str], meant: Sequence[str]) -> None:
         super().__init__(said)
         self.names, self.meant = tuple(names), tuple(meant)
+
+
+class UsageError(RequestError):
+    """The arguments do not fit the command's syntax. The parser adds the usage to the message."""
 
 
 def ask_for_name(kind: str, typed: str, names: Sequence[str], meant: Sequence[str]) -> Misread:
@@ -52,11 +49,21 @@ class ThreadSubject:
 
 
 class TypedNames:
-    """The known targets and playbooks. `thread` supplies a missing target."""
+    """The known targets and playbooks. `thread` supplies a missing target.
+
+    `keywords` is the vocabulary of the commands, and `hosts` are the targets that are single hosts.
+    """
 
     def __init__(
-        self, targets: Collection[str], playbooks: Collection[str], thread: ThreadSubject | None = None
+        self,
+        targets: Collection[str],
+        playbooks: Collection[str],
+        thread: ThreadSubject | None = None,
+        keywords: Collection[str] = (),
+        hosts: Collection[str] = (),
     ) -> None:
+        self.keywords = keywords
+        self.hosts = hosts
         self.targets, self.playbooks, self.thread = dict.fromkeys(targets), playbooks, thread or ThreadSubject()
         self._folded = {name.casefold(): name for name in targets}
         self._playbooks = {name.casefold(): name for name in playbooks}
@@ -96,7 +103,12 @@ class TypedNames:
         return (self.find_name(host) or host) + place[len(host) :]
 
     def is_filler(self, word: str) -> bool:
-        return not self.find_target(word) and (clean_word(word).lower() or "and") in _FILLER
+        return not self.find_target(word) and (clean_word(word).lower() or "and") in FILLER
+
+    def is_keyword(self, word: str) -> bool:
+        """Whether a word belongs to a sentence, so that it cannot be a host or person that netdiag does not know."""
+        typed = clean_word(word).lower()
+        return typed in self.keywords or typed.removesuffix("s") in self.keywords
 
     def is_plain_word(self, word: str) -> bool:
         typed = clean_word(word)

@@ -13,7 +13,6 @@ _APOSTROPHE = "\ue000"
 _CODE = re.compile(r"(`+)([^`]+)\1")
 _EMPHASIS = re.compile(r"(?<![^\s,(!])([*_~])(\S(?:.*?\S)??)\1(?![^\s,.:;!?)])")
 _REASON = re.compile(r"\b(?:because|halt|pause)\s", re.IGNORECASE)
-_ASKS_FOR_PATH = re.compile(r"^\W*(?:netdiag\W+)?path\s|\b(?:reach|connect\s+to|talk\s+to)\s+<", re.IGNORECASE)
 _LABELED_LINK = re.compile(r"<(?P<url>https?://(?P<rest>[^|<>]*))\|(?P<label>[^<>]*)>")
 
 
@@ -23,8 +22,7 @@ def undo_formatting(text: str, is_name: Callable[[str], bool]) -> str:
     Slack sends bold text as `*node-3*`, which is also a glob. It counts as bold if it starts or ends with an exact
     name (`is_name`), because the glob would also select node-30.
     """
-    if _ASKS_FOR_PATH.search(text):
-        text = _LABELED_LINK.sub(_keep_url, text)
+    text = _LABELED_LINK.sub(_keep_url, text)
     shown = re.sub(r"<(?:https?://|mailto:|tel:)[^|>]*\|([^>]*)>", r"\1", text)  # a linked host name: keep its label
     shown = re.sub(r"<((?:https?://|mailto:|tel:)[^>]*)>", r"\1", shown)
     shown = re.sub(r"[^\S\r\n]", " ", unescape(shown).translate(_QUOTES))
@@ -43,7 +41,8 @@ def undo_formatting(text: str, is_name: Callable[[str], bool]) -> str:
 def _keep_url(link: re.Match[str]) -> str:
     """Slack shortens the label of a pasted URL. But it also links a host name, which was not typed as a URL."""
     is_host_name = "/" not in link["label"] and link["rest"].rstrip("/").lower() == link["label"].lower()
-    return link["label"] if is_host_name else link["url"]
+    is_in_reason = _REASON.search(link.string, 0, link.start())
+    return link["label"] if is_host_name or is_in_reason else link["url"]
 
 
 def split_words(text: str) -> list[str]:

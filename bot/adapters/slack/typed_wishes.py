@@ -1,12 +1,14 @@
 """Parses a change request such as `restart nginx on node-3 because it leaks`. The host can be anywhere in it."""
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from bot.adapters.slack.phrasing.vocabulary import PLACEHOLDERS, SYSCTL_NAMES
 from bot.adapters.slack.typed_names import TypedNames, ask_for_name, clean_word, quote_word
 from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
+from bot.probes.sysctl_net import KEYS
 
 
 @dataclass(frozen=True, slots=True)
@@ -16,16 +18,6 @@ class WishVerb:
     action: str
     places: tuple[str, ...]
     usage: str
-
-
-VERBS: Mapping[str, WishVerb] = {
-    "set": WishVerb("sysctl.set", (), "set HOST net.core.somaxconn=4096 because REASON"),
-    "timeouts": WishVerb("ipvs.timeouts", (), "timeouts HOST tcpfin=30 because REASON"),
-    "prune": WishVerb("ipvs.prune", ("service", "real_server"), "prune HOST SERVICE SERVER because REASON"),
-    "restart": WishVerb("service.restart", ("unit",), "restart HOST SERVICE because REASON"),
-    "script": WishVerb("script.run", ("script",), "script HOST NAME name=value because REASON"),
-    "propose": WishVerb("", ("action",), "propose HOST ACTION name=value because REASON"),
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,12 +35,21 @@ class TypedWish:
         return bool(self.target and self.params)
 
 
+_SYSCTL_KEY = re.compile(r"(?:net|fs|vm|kernel)\.[\w.*/-]+")
 _BECAUSE = re.compile(r"(?:^|[\s,;]+)because(?:\s+|$)", re.IGNORECASE)
 
 
-def read_wish_text(verb: str, text: str, names: TypedNames, split: Callable[[str], Sequence[str]]) -> TypedWish:
+def find_sysctl_key(typed: str) -> str:
+    """The key for a full key, or for a short name that only one known key has, such as `somaxconn`. Otherwise ""."""
+    if _SYSCTL_KEY.fullmatch(typed):
+        return typed
+    name = typed.lower()
+    known = [key for key in KEYS if key.endswith(f".{name.replace('-', '_')}") and name != "forwarding"]
+    return known[0] if len(known) == 1 else SYSCTL_NAMES.get(name, "")
+
+
+def read_typed_wish(known: WishVerb, text: str, names: TypedNames, split: Callable[[str], Sequence[str]]) -> TypedWish:
     """Parse the text after the verb. Raises RequestError, or Misread for a misspelled host."""
-    known = VERBS[verb]
     before, *reason = _BECAUSE.split(text, maxsplit=1)
     typed = names.join_numbers(split(re.sub(r"\s*=\s*", "=", before)))
     words = [word for word in typed if not names.is_filler(word)]
@@ -59,15 +60,19 @@ def read_wish_text(verb: str, text: str, names: TypedNames, split: Callable[[str
         name, equals, value = word.partition("=")
         if not equals:
             plain.append(clean_word(word))
-        elif not name or name in params:
+        elif not name or name in params or find_sysctl_key(name) in params:
             fault = "given twice" if name else "missing a name"
             raise RequestError(f'"{sanitize_text(word, 60)}" is {fault}: {known.usage}')
+        elif known.action == "sysctl.set":
+            params[find_sysctl_key(name) or name] = value
         else:
             params[name] = value
     places = [name for name in known.places if name not in params]
+    if placeholder := next((word for word in plain if word.lower() in PLACEHOLDERS), ""):
+        raise RequestError(f'unexpected "{placeholder}": {known.usage}')
     if len(plain) > len(places):
         if not hosts:
-            raise _ask_for_host(verb, plain[0], text, names)
+            raise _ask_for_host(known, plain[0], text, names)
         raise RequestError(f'unexpected "{sanitize_text(plain[len(places)], 60)}": {known.usage}')
     params = {**dict(zip(places, plain, strict=False)), **params}
     action, why = known.action or params.pop("action", ""), " ".join("".join(reason).split())
@@ -86,11 +91,12 @@ def _take_hosts(words: Sequence[str], names: TypedNames, places: int) -> tuple[l
     return [names.find_target(word) for word in words[first:last]], [*words[:first], *words[last:]]
 
 
-def _ask_for_host(verb: str, typed: str, text: str, names: TypedNames) -> RequestError:
+def _ask_for_host(known: WishVerb, typed: str, text: str, names: TypedNames) -> RequestError:
     _, close = names.find_close(typed)
     hosts = [name for name in close if name in names.targets]
     if not hosts:
-        return RequestError(f'there is no host "{sanitize_text(typed, 60)}": {VERBS[verb].usage}')
+        return RequestError(f'there is no host "{sanitize_text(typed, 60)}": {known.usage}')
+    verb = known.usage.split()[0]
     return ask_for_name("host", typed, hosts, [f"{verb} {text.replace(typed, name, 1)}" for name in hosts])
 
 

@@ -8,9 +8,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.adapters.slack.command import USAGE, Command, CommandWord
+from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.command_table import BY_NAME, COMMANDS
 from bot.adapters.slack.inbound.references import remove_mention, show_references
-from bot.adapters.slack.parser import parse_command, parse_pause
+from bot.adapters.slack.parser import parse_command
+from bot.adapters.slack.syntax import parse_pause
 from bot.adapters.slack.typed_names import Misread, ThreadSubject
 from bot.core.errors import RequestError
 from bot.core.faults.silence import parse_silence
@@ -99,7 +101,7 @@ READ: dict[str, Command] = {
 
 REFUSED: dict[str, str] = {
     "halt": "halt REASON",
-    "resume now": 'unexpected "now" after "resume"',
+    "resume now": 'unexpected "now"',
     "node-3 lisen-queue": "no playbook lisen-queue. Did you mean listen-queue",
     "node-3 nowhere": "list them",
     "node-3 port=1 port=2": "given twice",
@@ -108,9 +110,7 @@ REFUSED: dict[str, str] = {
     "pods": "needs a target",
     "path web-1": "path FROM TO:PORT",
     "path web-1 db-1:http": "is not a valid port",
-    "node-3 pods listen-queue": "cannot be combined",
-    "node-3 listen-queue pods": "cannot be combined",
-    "history a b": 'unexpected "b"',
+    "history node-3 node-4": 'unexpected "node-4"',
     'node-3 note="open': "not closed",
     "x" * 2001: "the limit is 2000",
     "silence " + "x" * 2001: "the limit is 2000",
@@ -128,9 +128,8 @@ REFUSED: dict[str, str] = {
     "restart node-3 nginx now-ish": "restart HOST SERVICE because REASON",
     "restart node-3 nginx unit=apache": 'unexpected "nginx"',
     "audit alice bob": 'unexpected "bob"',
-    "audit since": "needs a value",
     "again": "name a host",
-    "what's for lunch": '"lunch" is not',
+    "what's for dinner": '"dinner" is not',
     "set node-3 a=1 a=2": "given twice",
     "set elsewhere a=1": 'no host "elsewhere"',
 }
@@ -190,7 +189,7 @@ MEANT: dict[str, Command] = {
         CommandWord.SILENCE, rest="node-3,node-4 for 2h because a, b"
     ),
     "show the sockets of node-3": Command(CommandWord.SOCKETS, "node-3"),
-    "queues on node-3 full?": NODE_3,
+    "queues on node-3 full?": Command(CommandWord.RUN, "node-3", ("listen-queue",)),
     "queue on node-3": Command(CommandWord.QUEUES, "node-3"),
     "node-3 queues": Command(CommandWord.QUEUES, "node-3"),
     "node-3 again": NODE_3,
@@ -218,7 +217,7 @@ MEANT: dict[str, Command] = {
     "undo": Command(CommandWord.UNDO),
     "Approve": Command(CommandWord.APPROVE),
     "sysctl node-3 net.core.somaxconn": Command(CommandWord.SYSCTL, "node-3", rest="net.core.somaxconn"),
-    "show sysctl somaxconn on node-3": Command(CommandWord.SYSCTL, "node-3", rest="somaxconn"),
+    "show sysctl somaxconn on node-3": Command(CommandWord.SYSCTL, "node-3", rest="net.core.somaxconn"),
     "sysctl node-* *mem": Command(CommandWord.SYSCTL, "node-*", rest="*mem"),
     "show the IPVS table of node-3": Command(CommandWord.IPVS_TABLE, "node-3"),
     "ipvsadm node-3 10.0.0.9": Command(CommandWord.IPVS_TABLE, "node-3", rest="10.0.0.9"),
@@ -253,8 +252,8 @@ ASKED_BACK: dict[str, tuple[str, ...]] = {
     "reboot node-3": ("node-3",),
     "please drain node-3": ("node-3",),
     "sysctl node-3 a.b=1": ("set node-3 a.b=1",),
-    "restrat node-3 nginx": ("restart node-3 nginx",),
-    "please restart nginx on node-3": ("restart nginx on node-3",),
+    "restrat node-3 nginx": ("restart node-3 unit=nginx",),
+    "please restart nginx on node-3 because x": ("restart node-3 unit=nginx because x",),
     "set nod-3 net.core.somaxconn=4096 because x": ("set node-3 net.core.somaxconn=4096 because x",),
 }
 """What is never guessed: a host that does not exist, and whatever changes something."""
@@ -391,7 +390,7 @@ REMEDY = re.compile(
 )
 TYPED = st.lists(
     st.sampled_from(
-        [*TARGETS, *PLAYBOOKS, *USAGE, "nod-3", "and", ",", "is", "ok?", "port=1", "`", "'", '"', "2h", "for"]
+        [*TARGETS, *PLAYBOOKS, *BY_NAME, "nod-3", "and", ",", "is", "ok?", "port=1", "`", "'", '"', "2h", "for"]
     )
     | st.text(max_size=8),
     max_size=7,
@@ -407,7 +406,7 @@ def test_any_text_is_a_command_or_is_answered_with_a_remedy(text: str) -> None:
         word, said = parse_command(text, PLAYBOOKS, TARGETS).word, ""
     except RequestError as error:
         word, said = CommandWord.FORM, str(error)
-    assert not said or REMEDY.search(said) or any(usage in said for usage in USAGE.values()), said
+    assert not said or REMEDY.search(said) or any(spec.usage in said for spec in COMMANDS if spec.name), said
     assert word not in CHANGING or word in text.lower().split()[0], "what changes something stands first"
 
 

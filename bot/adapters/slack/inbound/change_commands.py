@@ -1,4 +1,4 @@
-"""Carries out the commands about stored changes: `audit`, `undo` and `approve`."""
+"""Carries out the commands about stored changes: `audit`, `rollback` and `approve`."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -7,8 +7,9 @@ from datetime import datetime
 
 import structlog
 
-from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.command import Command
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
+from bot.adapters.slack.inbound.dispatch import answer_directly
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.reply_to import RequestOrigin
@@ -22,7 +23,7 @@ from bot.adapters.slack.views.change_lists import build_change_list
 from bot.core.audit import AuditEvent
 from bot.core.change.audit_rows import AuditRow, build_audit_row, list_participants, write_csv
 from bot.core.change.notices import is_waiting
-from bot.core.errors import NetdiagError, RequestError
+from bot.core.errors import RequestError
 from bot.core.hosts.selector import select_hosts
 from bot.core.status.change import ChangeStatus, change_status
 from bot.core.text import format_count
@@ -34,9 +35,8 @@ from bot.engine.ports.desks import Desk
 from bot.engine.ports.store import Journal, JournalDown
 
 log = structlog.get_logger()
-CHANGE_WORDS = frozenset({CommandWord.AUDIT, CommandWord.UNDO, CommandWord.APPROVE})
 MAX_SEARCHED, MAX_RECENT = 5_000, 500
-"""How many of the newest changes `audit` searches, and how many `undo` and `approve` search."""
+"""How many of the newest changes `audit` searches, and how many `rollback` and `approve` search."""
 MAX_LINES, MAX_OFFERS = 10, 3
 
 
@@ -53,16 +53,15 @@ class ChangeCommands:
     clock: Clock
 
     async def answer(self, where: RequestOrigin, command: Command) -> Message:
-        try:
-            if command.word is CommandWord.AUDIT:
-                return await self._show_audit_log(where, command)
-            if command.word is CommandWord.APPROVE:
-                return await self._link_pending(command.target)
-            return await (self._roll_back(where, command.rest) if command.rest else self._offer_undo(command.target))
-        except (NetdiagError, JournalDown) as error:
-            return short_answer("Not done.", str(error))
+        return await answer_directly(command, where, changes=self)
 
-    async def _show_audit_log(self, where: RequestOrigin, command: Command) -> Message:
+    async def roll_back(self, where: RequestOrigin, command: Command) -> Message:
+        """Offer the changes that can be rolled back. Their buttons put a change's id into `rest`."""
+        if command.rest:
+            return await self._request_rollback(where, command.rest)
+        return await self._offer_undo(command.target)
+
+    async def show_audit_log(self, where: RequestOrigin, command: Command) -> Message:
         now, person = self.clock.now(), command.params.get("by", "")
         since, until = (_parse_time(command.params.get(name, ""), now) for name in ("since", "until"))
         changes, complete = await self._find_changes(command.target, MAX_SEARCHED)
@@ -95,7 +94,7 @@ class ChangeCommands:
         shown = f"These are the newest {MAX_LINES}. " if len(rows) > MAX_LINES else ""
         return f"{shown}I sent you the full list as a CSV file in a direct message."
 
-    async def _link_pending(self, target: str) -> Message:
+    async def link_pending(self, target: str) -> Message:
         pending = [one for one in (await self._find_changes(target))[0] if is_waiting(one.record, self.clock.now())]
         if not pending:
             return short_answer(f"No change is waiting for approval{_on(target)}.")
@@ -113,7 +112,7 @@ class ChangeCommands:
         title = "Roll back this change?" if len(applied) == 1 else "Roll back one of these changes?"
         return await self._list(title, applied, "A rollback needs approval, like any other change.", undoable=True)
 
-    async def _roll_back(self, where: RequestOrigin, change: str) -> Message:
+    async def _request_rollback(self, where: RequestOrigin, change: str) -> Message:
         if problem := await find_channel_problem(self.api, where.channel):
             raise RequestError(problem)
         proposed = await self.desk.revert(change, await self.directory.standing(where.actor.key))

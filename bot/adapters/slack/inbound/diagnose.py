@@ -53,6 +53,8 @@ ASK_OPERATOR = "Ask netdiag's operator to run: netdiag doctor none"
 log = structlog.get_logger()
 LONG_RUN = 10.0
 """Seconds after which the result is posted as a new message, because Slack does not notify anyone of an edit."""
+OVERDUE = 10.0
+"""Seconds after which the progress message says what the run is waiting for."""
 PATH_EDIT_INTERVAL = 1.0
 """Seconds between edits during a path trace, which is short and has only a few updates."""
 MAX_WATCHES, MAX_WATCHES_PER_USER = 8, 2
@@ -67,12 +69,19 @@ class _ActiveRun:
         """The duration of the last comparable run in seconds, or 0."""
         self.latest: RunProgress | None = None
         self.pace: EditThrottle | None = None
+        self.is_overdue = False
 
     def tell(self, progress: RunProgress) -> None:
         self.latest = progress
         self.begun.set()
         if self.pace is not None:
             self.pace.tell(progress)
+
+    def report_overdue(self) -> None:
+        """Edit the progress message although no host has answered, which replaces its estimate."""
+        self.is_overdue = True
+        if self.latest is not None:
+            self.tell(self.latest)
 
 
 class DiagnosisCommands:
@@ -134,10 +143,12 @@ class DiagnosisCommands:
                 work.cancel()
                 return
             every = PATH_EDIT_INTERVAL if command.word is CommandWord.PATH else EDIT_INTERVAL
-            flight.pace = EditThrottle(self._make_editor(posted, typed, where), every=every, sleep=self._sleep)
+            flight.pace = EditThrottle(self._make_editor(posted, typed, where, flight), every=every, sleep=self._sleep)
             if flight.latest and flight.latest.hops:  # found while the message was being posted
                 flight.pace.tell(flight.latest)
             pacing = tasks.create_task(flight.pace.run())
+            while not (await asyncio.wait({work}, timeout=max(OVERDUE, 2 * flight.expected)))[0]:
+                flight.report_overdue()
             outcome = await work
             await flight.pace.end()
             pacing.cancel()
@@ -209,9 +220,11 @@ class DiagnosisCommands:
         except Exception:
             log.exception("slack.run.unremembered", run=run_id)  # the run continues, but its changes will have no cards
 
-    def _make_editor(self, posted: PostedMessage, typed: str, where: RequestOrigin) -> Edit:
+    def _make_editor(self, posted: PostedMessage, typed: str, where: RequestOrigin, flight: _ActiveRun) -> Edit:
         async def edit(progress: RunProgress) -> bool:
-            message = render.run_progress_message(typed, where.actor.key, progress, name=where.name)
+            message = render.run_progress_message(
+                typed, where.actor.key, progress, name=where.name, overdue=flight.is_overdue
+            )
             return await self._api.show_progress(posted, message)
 
         return edit

@@ -6,12 +6,12 @@ from dataclasses import dataclass
 import structlog
 from slack_bolt.app.async_app import AsyncApp
 
-from bot.adapters.slack.command import USAGE, Command, CommandWord
+from bot.adapters.slack.command import Command
+from bot.adapters.slack.command_table import BY_NAME, inbox_kind
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound.clicks import read_click
 from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT, Ack, Body
 from bot.adapters.slack.inbound.modals import FormHandlers, submitting_user
-from bot.adapters.slack.inbound.sweep_commands import inbox_kind
 from bot.adapters.slack.outbound.reply_to import to_body
 from bot.adapters.slack.receipts import ParentMessage, recall_evidence
 from bot.adapters.slack.views.answers import short_answer
@@ -56,7 +56,7 @@ class ExpectedForms:
         except JournalDown:
             log.exception("slack.expected.unread")
             problem = "The store cannot be read."
-        usage = f"Diagnose the host again, or type: {self.forms.name} {USAGE[CommandWord.EXPECT]}"
+        usage = f"Diagnose the host again, or type: {self.forms.name} {BY_NAME['expect'].usage}"
         await click.reply(self.forms.api, short_answer(problem, usage))
 
     async def chosen(self, ack: Ack, body: Body) -> None:

@@ -7,12 +7,14 @@ would disappear inside bolt. An exception before it makes Slack show the user th
 import re
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field, replace
+from hashlib import sha256
 from typing import Any
 
 import structlog
 from slack_bolt.app.async_app import AsyncApp
 
 from bot.adapters.slack.command import Command, CommandWord, is_whole_wish
+from bot.adapters.slack.command_table import find_spec, inbox_kind
 from bot.adapters.slack.inbound import clicks
 from bot.adapters.slack.inbound.accept import accept_job, admit_job, go_on, start_job
 from bot.adapters.slack.inbound.active_runs import ActiveRuns
@@ -22,12 +24,12 @@ from bot.adapters.slack.inbound.inbox import Ack, Body, Inbox, Job
 from bot.adapters.slack.inbound.modals import FormHandlers
 from bot.adapters.slack.inbound.references import look_up_names, remove_mention, show_references
 from bot.adapters.slack.inbound.run_buttons import CardListeners, RunButtons
-from bot.adapters.slack.inbound.sweep_commands import inbox_kind
 from bot.adapters.slack.inbound.thread_subject import find_subject
 from bot.adapters.slack.inbound.wish_form import WishForms
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, to_body
-from bot.adapters.slack.parser import ask_for_path, parse_command
+from bot.adapters.slack.parser import parse_command
+from bot.adapters.slack.syntax import ask_for_path
 from bot.adapters.slack.typed_names import Misread, ThreadSubject
 from bot.adapters.slack.views import answers, halt
 from bot.adapters.slack.views.approver_notice import NOTICE_ACTIONS
@@ -139,11 +141,14 @@ class SlackListeners:
             str(event.get("channel", "")),
             thread=str(event.get("thread_ts") or ts),
         )
-        key = f"mention:{where.channel}:{ts}"
+        text = remove_mention(str(event.get("text") or ""), self.api.me.user)
+        # Slack sends an edited mention again with the same `ts`. It is a new request only if its text differs.
+        key = f"mention:{where.channel}:{ts}:{sha256(text.encode(errors='replace')).hexdigest()[:16]}"
         subject = await find_subject(self.journal, self.catalog, where.channel, str(event.get("thread_ts") or ""))
         try:
-            text = remove_mention(str(event.get("text") or ""), self.api.me.user)
             command = self._parse_text(show_references(text, await look_up_names(self.api, text)), subject)
+            if event.get("edited"):
+                _confirm_edit(command)
         except RequestError as error:
             said = self._explain(error, subject)
         else:
@@ -224,22 +229,35 @@ class SlackListeners:
         await ack()
 
     def _parse_text(self, text: str, subject: ThreadSubject | None = None) -> Command:
-        return parse_command(text, self.catalog.playbooks, self.catalog.names, subject)
+        return parse_command(text, self.catalog.playbooks, self.catalog.names, subject, self.catalog.hosts)
 
     def _explain(self, error: RequestError, subject: ThreadSubject | None = None) -> dict[str, Any]:
         names, meant = (error.names, error.meant) if isinstance(error, Misread) else ((), ())
         said = str(error) if isinstance(error, Misread) else f"{error}. {self.name} help lists the commands."
         if subject and subject.target and not meant:
-            said += f" This thread is about {subject.target}: try again, queues, sockets, what changed or undo."
-            names = (*names, "again", "queues", "sockets", "what changed", "undo")
-        return {"said": said, "names": list(names), "buttons": [[self._label(typed), typed] for typed in meant]}
+            said += f" This thread is about {subject.target}: try why, again, queues, what changed or rollback."
+            names = (*names, "why", "again", "queues", "what changed", "rollback")
+        return {"said": said, "names": list(names), "buttons": [self._build_offer(typed) for typed in meant]}
 
-    def _label(self, typed: str) -> str:
+    def _build_offer(self, typed: str) -> list[str]:
+        """A button for `ask_back`. A change that was not typed exactly opens its form, so that the user reviews it."""
         try:
             command = self._parse_text(typed)
         except RequestError:
-            return typed
-        return f"Diagnose {command.target}" if command == Command(CommandWord.RUN, command.target) else typed
+            return [typed, typed]
+        if command.word is CommandWord.PROPOSE:
+            where = f" on {command.target}" if command.target else ""
+            return [f"{find_spec(command).label}{where}…", typed, answers.OPEN_WISH]
+        if command.word is CommandWord.FORM:
+            return ["Diagnose hosts…", typed, answers.OPEN_FORM]
+        return [f"Diagnose {typed}" if command.word is CommandWord.RUN else typed, typed]
+
+
+def _confirm_edit(command: Command) -> None:
+    """Raise Misread for a command that changes state, because the original message may have been carried out."""
+    if find_spec(command).changes_state:
+        typed = command.typed("").strip()
+        raise Misread(f"You edited your message. Did you mean this? {sanitize_text(typed, 500)}", (typed,), [typed])
 
 
 def _answer_beside(click: clicks.Click) -> clicks.Click:

@@ -7,15 +7,16 @@ from typing import Any
 import structlog
 from slack_bolt.app.async_app import AsyncApp
 
-from bot.adapters.slack.command import USAGE, Command, CommandWord
+from bot.adapters.slack.command import Command
+from bot.adapters.slack.command_table import BY_NAME, inbox_kind
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound import clicks
 from bot.adapters.slack.inbound import reason_form as reasons
 from bot.adapters.slack.inbound.accept import accept_job
 from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT, Ack, Body, Inbox, Job
-from bot.adapters.slack.inbound.sweep_commands import inbox_kind
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
+from bot.adapters.slack.parser import parse_command
 from bot.adapters.slack.receipts import find_record_by_token
 from bot.adapters.slack.views import answers, digest
 from bot.adapters.slack.views.change_card import APPROVE_WITH_REASON, DENY
@@ -57,7 +58,12 @@ class FormHandlers:
     async def open_form(self, ack: Ack, body: Body) -> None:
         await ack()
         click = clicks.read_click(body)
-        await self.show(str(body.get("trigger_id", "")), replace(click.where, thread=click.thread or click.ts))
+        try:
+            filled = parse_command(click.token, self.catalog.playbooks, self.catalog.names)
+        except RequestError:
+            filled = None  # a playbook was removed since the button was posted
+        thread = "" if click.container == "ephemeral" else click.thread or click.ts
+        await self.show(str(body.get("trigger_id", "")), replace(click.where, thread=thread), filled)
 
     async def chosen(self, ack: Ack, body: Body) -> None:
         """Update the run form after a choice, so that it shows the equivalent command."""
@@ -123,7 +129,7 @@ class FormHandlers:
         if not offered or not await self.open_view(trigger, silence_form.build_silence_form(offered, origin)):
             gone = "This digest's findings are no longer stored, or the store cannot be read."
             title = "The form could not be opened." if offered else gone
-            said = answers.short_answer(title, f"Type it instead: {self.name} {USAGE[CommandWord.SILENCE]}")
+            said = answers.short_answer(title, f"Type it instead: {self.name} {BY_NAME['silence'].usage}")
             await click.reply(self.api, said)
 
     async def silenced(self, ack: Ack, body: Body) -> None:
@@ -156,7 +162,7 @@ class FormHandlers:
     async def show(self, trigger: str, where: RequestOrigin, filled: Command | None = None) -> None:
         origin = form.RunFormOrigin(where.channel, where.thread)
         if not await self.open_view(trigger, form.build_run_form(self.catalog, origin, filled, name=self.name)):
-            usage = f"Type it instead: {self.name} {USAGE[CommandWord.RUN]}"
+            usage = f"Type it instead: {self.name} {BY_NAME['diagnose'].usage}"
             await send_answer(
                 self.api, where, answers.short_answer("The form could not be opened.", usage), key=f"say:{trigger}"
             )

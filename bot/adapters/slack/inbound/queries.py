@@ -3,9 +3,11 @@
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import datetime
 
 from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.command_spec import Access
+from bot.adapters.slack.command_table import find_spec
+from bot.adapters.slack.inbound.dispatch import answer_directly, origin_of
 from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
 from bot.adapters.slack.outbound.approver_notices import ApproverNotices
 from bot.adapters.slack.outbound.audit_anchor import ReadHead
@@ -37,7 +39,6 @@ ReadFaults = Callable[[], Awaitable[Sequence[Fault]]]
 ReadHostStates = Callable[[Sequence[str]], Awaitable[Mapping[str, HostState]]]
 """Returns the last known states of hosts. Raises JournalDown."""
 
-NOT_FOR_GUESTS = frozenset({"audit", "changes", "diff", "history", "timeline", "undo", "approve"})
 SEARCHED_ENTRIES = 3_000
 
 
@@ -59,28 +60,31 @@ class QueryCommands:
     history: FleetHistory | None = None
 
     async def answer(self, command: Command, actor: Actor) -> Message:
-        now, target = self.clock.now(), command.target
-        match command.word:
-            case CommandWord.HOSTS:
-                said = await self._list_hosts(target, now)
-            case CommandWord.PLAYBOOKS:
-                said = answers.list_playbooks(self.catalog.playbooks)
-            case CommandWord.CHANGES:
-                records = await self.journal.list(host=target or None, limit=answers.MAX_ROWS)
-                said = answers.list_changes(records, now, target, await read_related(self.journal, records))
-            case CommandWord.HISTORY:
-                said = await self._host_history(target, actor)
-            case CommandWord.STATUS:
-                stop = await self._standstill()
-                if stop and await self._find_fault(actor):
-                    stop = replace(stop, ready=(), pending=())
-                said = answers.status_message(await self.status(), stop)
-            case _:
-                said = answers.help_message(self.name, full=bool(target))
-        return said
+        if command.word is CommandWord.HISTORY:  # its handler also posts a chart
+            return await self.show_history(command.target, actor)
+        return await answer_directly(command, origin_of(actor), queries=self)
+
+    async def show_help(self, *, full: bool) -> Message:
+        return answers.help_message(self.name, full=full)
+
+    async def offer_form(self, command: Command) -> Message:
+        return answers.ask_for_target(self.name, command)
+
+    async def list_playbooks(self) -> Message:
+        return answers.list_playbooks(self.catalog.playbooks)
+
+    async def list_changes(self, host: str) -> Message:
+        records = await self.journal.list(host=host or None, limit=answers.MAX_ROWS)
+        return answers.list_changes(records, self.clock.now(), host, await read_related(self.journal, records))
+
+    async def show_status(self, actor: Actor) -> Message:
+        stop = await self._standstill()
+        if stop and await self._find_fault(actor):
+            stop = replace(stop, ready=(), pending=())
+        return answers.status_message(await self.status(), stop)
 
     async def refuse_guest(self, command: Command, actor: Actor) -> Message | None:
-        fault = await self._find_fault(actor) if command.word in NOT_FOR_GUESTS else ""
+        fault = await self._find_fault(actor) if find_spec(command).access is Access.MEMBER else ""
         if not fault:
             return None
         return answers.short_answer("Only members of the workspace can read that.", f"Your account {fault}.")
@@ -92,7 +96,8 @@ class QueryCommands:
     async def _standstill(self) -> Standstill:
         return await self.orders.changes.standstill() if self.orders.changes is not None else Standstill()
 
-    async def _list_hosts(self, target: str, now: datetime) -> Message:
+    async def list_hosts(self, target: str) -> Message:
+        now = self.clock.now()
         try:
             hosts = select_hosts(self.catalog.inventory, target or "all")
         except RequestError as error:
@@ -146,7 +151,7 @@ class QueryCommands:
         own = {record.change.id for record in pending if await self.notices.service.awaits(record, actor.key)}
         return own, {record.change.id: await self.notices.find_link(record.change.id) for record in pending}
 
-    async def _host_history(self, target: str, actor: Actor) -> Message:
+    async def show_history(self, target: str, actor: Actor) -> Message:
         runs, now = await self._find_runs(host=target), self.clock.now()
         records = await self.journal.list(host=target, limit=answers.MAX_ROWS)
         event = AuditEvent("LogRead", actor.key, format_timestamp(now), None, {"what": f"the history of {target}"})

@@ -1,28 +1,35 @@
-"""Routes the inbox jobs that need no diagnosis to their commands, and sends each reply."""
+"""Carries out the stored commands: checks access, calls the handler from the command table, and sends its answer."""
 
 from dataclasses import dataclass
 
 import structlog
 
-from bot.adapters.slack.command import CommandWord
+from bot.adapters.slack.command_spec import JobKind
+from bot.adapters.slack.command_table import find_spec
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
-from bot.adapters.slack.inbound.change_commands import CHANGE_WORDS, ChangeCommands
+from bot.adapters.slack.inbound.change_commands import ChangeCommands
+from bot.adapters.slack.inbound.diagnose import DiagnosisCommands
 from bot.adapters.slack.inbound.diff import ReadDiff, answer_diff
+from bot.adapters.slack.inbound.dispatch import CommandRequest, call_handler
 from bot.adapters.slack.inbound.inbox import Job
 from bot.adapters.slack.inbound.queries import QueryCommands
 from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
+from bot.adapters.slack.inbound.thread_subject import answer_with_evidence
 from bot.adapters.slack.inbound.timeline import TimelineCommand
+from bot.adapters.slack.inbound.waiting import QUERY_DELAY, report_wait
+from bot.adapters.slack.inbound.wishes import WishCommands
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.history_picture import HistoryPictures
 from bot.adapters.slack.outbound.reply_to import from_body, send_answer
 from bot.adapters.slack.views import answers
+from bot.adapters.slack.views.blocks import Message
 
 log = structlog.get_logger()
 
 
 @dataclass(frozen=True, slots=True)
 class Replies:
-    """Each method handles one kind of job."""
+    """The services that the handlers in the command table use."""
 
     api: SlackApi
     queries: QueryCommands
@@ -31,34 +38,46 @@ class Replies:
     timelines: TimelineCommand
     pictures: HistoryPictures
     read_diff: ReadDiff | None
+    runs: DiagnosisCommands
+    wishes: WishCommands
+    pages: str = ""
 
-    async def answer_query(self, job: Job) -> None:
-        where, command = from_body(job.body)
-        if refusal := await self.queries.refuse_guest(command, where.actor):
-            message = refusal
-        elif command.word is CommandWord.TIMELINE:
-            await self.timelines.show(where, command, job.key)
+    async def dispatch(self, job: Job) -> None:
+        """Every command passes through here, whether it was typed, clicked or submitted in a form."""
+        request = CommandRequest.of(job)
+        where = request.where
+        kind = find_spec(request.command).kind
+        if kind in (JobKind.QUERY, JobKind.CONTROL):
+            answering = self._answer(request)
+            message = await report_wait(
+                self.api, where, answering, after=QUERY_DELAY, waiting_for="the store or Slack's API", key=job.key
+            )
+        else:  # a command that reads hosts reports its own progress
+            message = await self._answer(request)
+        if message is None:
             return
-        elif command.word is CommandWord.FORM:
-            message = answers.ask_for_target(self.queries.name)
-        elif command.word is CommandWord.DIFF:
-            message = await answer_diff(self.read_diff, command, where.actor)
-        elif command.word in CHANGE_WORDS:
-            message = await self.changes.answer(where, command)
-        else:
-            message = await self.queries.answer(command, where.actor)
-        await send_answer(self.api, where, message, key=f"ask:{job.key}")
-        if command.word is CommandWord.HISTORY and not refusal:
-            await self.pictures.show(where, command.target, job.key)
-
-    async def run_command(self, job: Job) -> None:
-        where, command = from_body(job.body)
-        message = await self.orders.carry(command, where.actor, where.channel)
-        private = bool(job.body.get("private")) and bool(where.respond)  # the button was on an ephemeral message
-        if not (private and await self.api.respond(where.respond, message, where.thread, replace=True)):
-            await send_answer(self.api, where, message, key=f"order:{job.key}")
-        if not where.channel:
+        # The answer to a button on an ephemeral message replaces that message.
+        replaces = kind is JobKind.CONTROL and job.body.get("private") and where.respond
+        if not (replaces and await self.api.respond(where.respond, message, where.thread, replace=True)):
+            await send_answer(self.api, where, message, key=f"{kind}:{job.key}")
+        if kind is JobKind.CONTROL and not where.channel:
             await self.publish_home(job)  # the command came from the Home tab
+
+    async def _answer(self, request: CommandRequest) -> Message | None:
+        refusal = await self.queries.refuse_guest(request.command, request.where.actor)
+        return refusal or await call_handler(self, request)
+
+    async def show_diff(self, request: CommandRequest) -> Message:
+        return await answer_diff(self.read_diff, request.command, request.where.actor)
+
+    async def show_evidence(self, request: CommandRequest) -> Message:
+        return await answer_with_evidence(self.queries.journal, request.where, self.pages)
+
+    async def show_history(self, request: CommandRequest) -> None:
+        where, host = request.where, request.command.target
+        message = await self.queries.show_history(host, where.actor)
+        await send_answer(self.api, where, message, key=f"ask:{request.job.key}")
+        await self.pictures.show(where, host, request.job.key)
 
     async def send_text(self, job: Job) -> None:
         back = job.body.get("back")

@@ -3,43 +3,32 @@
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 
-import structlog
-
 from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.parser import parse_pause
+from bot.adapters.slack.inbound.dispatch import CommandRequest, answer_directly, origin_of
+from bot.adapters.slack.syntax import parse_pause
 from bot.adapters.slack.views import expected as expected_view
 from bot.adapters.slack.views import halt
 from bot.adapters.slack.views import sweeps as sweep_view
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import Message
 from bot.core.change.approval import Declined
-from bot.core.errors import NetdiagError, RequestError
+from bot.core.errors import RequestError
 from bot.core.faults import silence
 from bot.core.faults.silence import Silence
 from bot.core.hosts.host import Inventory
 from bot.core.hosts.selector import select_hosts, selector_includes
 from bot.core.people import Actor, Standing
-from bot.core.report.counts import CountedThing
 from bot.core.text import sanitize_text
 from bot.engine.ports.chat import PeopleDirectory
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.desks import Desk, SilenceDesk, SweepDesk, SweepList
-from bot.engine.ports.store import JournalDown
 
-log = structlog.get_logger()
 REASON_LIMIT = 300
-MAX_ERROR_LINES = 15
-SWEEP_WORDS = frozenset(
-    map(
-        CommandWord,
-        ("sweeps", "sweep", "silence", "silences", "unsilence", "expect", "expected", "unexpect", "halt", "resume"),
-    )
-)
 
 
 @dataclass
 class SlackSweepCommands:
-    """Carries out the commands in `SWEEP_WORDS`. A command whose desk is None gets an error."""
+    """A command whose desk is None gets an error."""
 
     directory: PeopleDirectory
     clock: Clock
@@ -51,22 +40,7 @@ class SlackSweepCommands:
     read_inventory: Callable[[], Inventory] = lambda: Inventory(hosts={})
 
     async def carry(self, command: Command, actor: Actor, channel: str = "") -> Message:
-        try:
-            match command.word:
-                case CommandWord.SWEEPS:
-                    return sweep_view.format_sweep_table(await self.board(), self.clock.now(), self.name)
-                case CommandWord.SILENCES | CommandWord.EXPECTED:
-                    return await self._list_silences(command)
-                case CommandWord.HALT | CommandWord.RESUME:
-                    return await self._set_kill_switch(command, await self.directory.standing(actor.key), channel)
-                case word:
-                    act = self._control_sweep if word is CommandWord.SWEEP else self._change_silence
-                    return await act(command, await self.directory.standing(actor.key))
-        except NetdiagError as error:
-            return short_answer("Not done.", *error.lines[:MAX_ERROR_LINES])
-        except JournalDown as error:
-            log.exception("slack.order.undone", word=command.word)
-            return short_answer("Not done: the store cannot be read or written.", str(error), "Try again later.")
+        return await answer_directly(command, origin_of(actor, channel), orders=self)
 
     async def board(self) -> SweepList:
         """All sweeps. Raises JournalDown."""
@@ -76,16 +50,25 @@ class SlackSweepCommands:
         """All active silences that have an end. Raises JournalDown."""
         return tuple(one for one in await self.silences.list() if not one.is_expected) if self.silences else ()
 
-    async def _list_silences(self, command: Command) -> Message:
-        if command.word is CommandWord.SILENCES:
-            return sweep_view.format_silences(await self.silent(), self.name)
-        known = [one for one in await self.silences.list() if one.is_expected] if self.silences else []
-        if command.target:
-            hosts = select_hosts(self.read_inventory(), command.target)
-            known = [one for one in known if any(selector_includes(one.hosts, host) for host in hosts)]
-        return expected_view.format_expected(known, self.name, command.target)
+    async def list_sweeps(self) -> Message:
+        return sweep_view.format_sweep_table(await self.board(), self.clock.now(), self.name)
 
-    async def _control_sweep(self, command: Command, standing: Standing) -> Message:
+    async def list_silences(self) -> Message:
+        return sweep_view.format_silences(await self.silent(), self.name)
+
+    async def list_expected(self, target: str) -> Message:
+        known = [one for one in await self.silences.list() if one.is_expected] if self.silences else []
+        if target:
+            hosts = select_hosts(self.read_inventory(), target)
+            known = [one for one in known if any(selector_includes(one.hosts, host) for host in hosts)]
+        return expected_view.format_expected(known, self.name, target)
+
+    async def _find_standing(self, request: CommandRequest) -> Standing:
+        return await self.directory.standing(request.where.actor.key)
+
+    async def control_sweep(self, request: CommandRequest) -> Message:
+        command = request.command
+        standing = await self._find_standing(request)
         if self.sweeps is None:
             raise RequestError(sweep_view.NO_SWEEPS)
         verb, _, rest = command.rest.partition(" ")
@@ -99,7 +82,7 @@ class SlackSweepCommands:
         paused = await self.sweeps.pause(command.target, standing, seconds=seconds, why=why)
         return sweep_view.confirm_pause(paused, self.name)
 
-    async def _set_kill_switch(self, command: Command, standing: Standing, channel: str) -> Message:
+    async def set_kill_switch(self, request: CommandRequest) -> Message:
         """Stop or resume all changes.
 
         Resuming first lists the changes that would start. The buttons of that list set either `target`, a change to
@@ -107,6 +90,9 @@ class SlackSweepCommands:
         """
         if self.changes is None:
             raise RequestError("This bot does not apply changes.")
+        command = request.command
+        channel = request.where.channel
+        standing = await self._find_standing(request)
         if command.word is CommandWord.HALT:
             done = await self.changes.halt(standing, sanitize_text(command.rest, REASON_LIMIT))
         else:
@@ -129,28 +115,21 @@ class SlackSweepCommands:
             return halt.agreed_message(await self.changes.standstill())
         return short_answer("No more changes will start.", f"To allow them again: {self.name} resume")
 
-    async def _change_silence(self, command: Command, standing: Standing) -> Message:
+    def _require_silences(self) -> SilenceDesk:
         if self.silences is None:
             raise RequestError("Silences are not available: this bot keeps no history of the hosts.")
-        if command.word in (CommandWord.UNSILENCE, CommandWord.UNEXPECT):
-            ended = await self.silences.end(command.target, standing)
-            return expected_view.confirm_removal(ended) if ended.is_expected else sweep_view.confirm_silence_end(ended)
-        if command.word is CommandWord.EXPECT:
-            return expected_view.confirm_expected(
-                await self.silences.add(silence.parse_expected(command.rest), standing)
-            )
-        added = await self.silences.add(silence.parse_silence(command.rest), standing)
+        return self.silences
+
+    async def add_silence(self, request: CommandRequest) -> Message:
+        wanted = silence.parse_silence(request.command.rest)
+        added = await self._require_silences().add(wanted, await self._find_standing(request))
         return sweep_view.confirm_silence(added, self.name)
 
+    async def add_expected(self, request: CommandRequest) -> Message:
+        wanted = silence.parse_expected(request.command.rest)
+        added = await self._require_silences().add(wanted, await self._find_standing(request))
+        return expected_view.confirm_expected(added)
 
-def inbox_kind(command: Command) -> str:
-    if command.word in SWEEP_WORDS:
-        return "order"
-    return "watch" if command.is_watch else _KINDS.get(command.word, "ask")
-
-
-_KINDS = {
-    **dict.fromkeys((CommandWord.RUN, CommandWord.PODS, CommandWord.PATH, *map(CommandWord, CountedThing)), "run"),
-    CommandWord.PROPOSE: "wish",
-}
-"""Commands that read hosts."""
+    async def end_silence(self, request: CommandRequest) -> Message:
+        ended = await self._require_silences().end(request.command.target, await self._find_standing(request))
+        return expected_view.confirm_removal(ended) if ended.is_expected else sweep_view.confirm_silence_end(ended)

@@ -8,6 +8,7 @@ import structlog
 from slack_bolt.app.async_app import AsyncApp
 
 from bot.adapters.slack.command import Command, CommandWord, is_whole_wish
+from bot.adapters.slack.command_table import BY_NAME
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound import clicks
 from bot.adapters.slack.inbound.accept import accept_job, start_job
@@ -15,8 +16,7 @@ from bot.adapters.slack.inbound.inbox import Ack, Body, Job
 from bot.adapters.slack.inbound.modals import ERROR_MAX, FormHandlers, read_response_url, submitting_user
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
 from bot.adapters.slack.parser import parse_command
-from bot.adapters.slack.typed_wishes import VERBS
-from bot.adapters.slack.views.answers import short_answer
+from bot.adapters.slack.views.answers import OPEN_WISH, short_answer
 from bot.adapters.slack.views.forms import wish as form
 from bot.adapters.slack.views.forms.fields import read_field, read_state
 from bot.adapters.slack.views.forms.run import CHANNEL, RunFormOrigin, read_form_origin
@@ -36,7 +36,7 @@ class WishForms:
     def attach(self, app: AsyncApp) -> None:
         for action in (form.HOST, form.ACTION):
             app.action(action)(self.chosen)
-        app.action(form.OPEN_WISH)(self.reopen)
+        app.action(OPEN_WISH)(self.reopen)
         app.options(form.HOST)(self.options)
         app.view(form.CALLBACK)(self.submitted)
 
@@ -46,7 +46,7 @@ class WishForms:
             opened = await self.forms.api.client.views_open(trigger_id=trigger, view=self._build_form(origin, filled))
         except CALL_ERRORS as error:
             log.warning("slack.form.unopened", fault=error_code(error))
-            usage = f"Type it instead: {self.forms.name} {VERBS['propose'].usage}"
+            usage = f"Type it instead: {self.forms.name} {BY_NAME['propose'].usage}"
             said = short_answer("The form could not be opened.", usage)
             await send_answer(self.forms.api, where, said, key=f"say:{trigger}")
         else:

@@ -10,6 +10,7 @@ import structlog
 from bot.adapters.slack.command import Command, is_whole_wish
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound.inbox import Job
+from bot.adapters.slack.inbound.waiting import HOST_DELAY, report_wait
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.reply_to import (
@@ -68,7 +69,11 @@ class WishCommands:
 
         try:
             wish = ChangeWish(command.target, "".join(command.playbooks), command.params, command.rest)
-            record = await self.desk.ask_for_change(wish, await self.directory.standing(where.actor.key), tell)
+            planning = self.desk.ask_for_change(wish, await self.directory.standing(where.actor.key), tell)
+            waiting_for = f"{command.target} to answer over SSH, to plan the change"
+            record = await report_wait(
+                self.api, where, planning, after=HOST_DELAY, waiting_for=waiting_for, key=job.key
+            )
             before = await CardReceipt.of(self.journal, record.change.id)
             if before is None:
                 await RunThread(where.channel, where.thread, where.user, where.respond).keep(self.journal, record.run)

@@ -2,10 +2,11 @@
 
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
-from bot.adapters.slack.command import Command
+from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.command_table import COMMANDS
 from bot.adapters.slack.views.blocks import (
     DAY_AND_TIME,
     Block,
@@ -41,49 +42,12 @@ from bot.core.text import format_count, format_first_names
 
 OPEN_FORM = "form.open"
 """Action id of the button that opens the run form. A mention cannot open a form, so it is answered with this button."""
+OPEN_WISH = "wish.open"
+"""Opens the form for a change, prefilled from the command in the button's value."""
 CANCEL_RUN = "run.cancel"
 VALUE_MAX = 2_000
 MAX_ROWS = 25
 """Maximum number of rows in a list. The terminal commands show older ones."""
-
-_HELP: Sequence[tuple[str, str]] = (
-    ("Diagnose a host", "web-1"),
-    ("Count socket fds", "sockets web-1"),
-    ("Check listen queues", "queues web-1"),
-    ("Show a sysctl", "sysctl web-1 somaxconn"),
-    ("Set a sysctl", "set web-1 net.core.somaxconn=4096 because INC-42"),
-    ("Show the IPVS table", "ipvs-table lb-1"),
-    ("Prune an IPVS real server", "prune lb-1 10.96.0.10:80 10.244.1.7:80 because INC-42"),
-    ("Set IPVS timeouts", "timeouts lb-1 tcpfin=30 because INC-42"),
-    ("Roll back a change", "undo web-1"),
-    ("Stop all changes", "halt bad rollout"),
-    ("Allow changes again", "resume"),
-    ("Watch for an intermittent fault, up to 10m", "web-1 for 2m"),
-    ("Run one playbook", "web-1 listen-queue port=443"),
-    ("Test a connection", "path web-1 db-1:5432"),
-    ("List hosts and their status", "hosts"),
-    ("List a node's pods", "web-1 pods"),
-    ("Restart a service", "restart web-1 nginx because INC-42"),
-    ("Run a declared script", "script web-1 unban address=203.0.113.9 because INC-42"),
-    ("Request any other change", "propose"),
-    ("Find pending approvals", "approve"),
-    ("List recent changes", "changes web-1"),
-    ("Search the audit log", "audit web-1 by alice since 2d"),
-    ("Show configuration changes", "diff web-1 2h"),
-    ("Show recent events", "timeline web-1 2h"),
-    ("Show two weeks of history", "history web-1"),
-    ("Silence notifications", "silence web-1 for 2h because maintenance"),
-    ("List silences", "silences"),
-    ("End a silence", "unsilence 3f9a2c"),
-    ("Accept one finding as expected", "expect web-1 connections-failing to=10.0.0.9:514 because retired"),
-    ("List or remove expected findings", "expected"),
-    ("List sweeps", "sweeps"),
-    ("Run, pause or resume a sweep", "sweep nightly pause 2h router move"),
-    ("List playbooks", "playbooks"),
-    ("Check netdiag itself", "status"),
-)
-URGENT = 10
-"""The number of tasks in the short help, which has a button for the rest."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,23 +87,29 @@ class PastRun:
 
 
 def help_message(name: str, *, full: bool = False) -> Message:
-    tasks = _HELP[: None if full else URGENT]
+    tasks = [(spec.label, spec.example) for spec in COMMANDS if spec.name and (full or spec.essential)]
     rows = [text_line(f"{task}: ", text_run(example, code=True)) for task, example in tasks]
-    blocks: list[Block] = [header_block(f"Type {name}, then a command"), rich_text_block(bullet_list(rows))]
+    blocks: list[Block] = [
+        header_block(f"Type {name}, then a command or a question"),
+        rich_text_block(bullet_list(rows)),
+    ]
     if not full:
         blocks.append(actions_block(build_button(RUN_AGAIN, "All commands", "help all")))
     blocks.append(
         context_block(
-            "A host can also be a group, label=value, web-* or all. Leave out the values of a change to pick them in a"
-            " form. In a host's thread, mention me and leave out the host: queues, again, undo, what changed."
+            'Questions work too: "is DNS slow on web-1?" A host can also be a group, label=value, web-* or all.'
+            " Leave out the values of a change to pick them in a form. In a host's thread, mention me and leave out"
+            " the host: why, again, queues, rollback, what changed."
         )
     )
     return Message(fallback_text("netdiag help", *(f"{name} {example}" for _, example in tasks)), tuple(blocks))
 
 
-def ask_for_target(name: str) -> Message:
+def ask_for_target(name: str, filled: Command | None = None) -> Message:
+    """`filled` has the playbooks and parameters for the form."""
     said = f"Mention me with a host to diagnose it, or with a command. {name} help lists them."
-    button = actions_block(build_button(OPEN_FORM, "Diagnose hosts…"))
+    typed = replace(filled, word=CommandWord.RUN).typed("diagnose") if filled else ""
+    button = actions_block(build_button(OPEN_FORM, "Diagnose hosts…", typed if len(typed) <= VALUE_MAX else ""))
     return Message(fallback_text(said), (rich_text_block(text_line(said)), button))
 
 
@@ -208,10 +178,17 @@ def short_answer(title: str, *lines: str) -> Message:
 
 
 def ask_back(said: str, names: Sequence[str], buttons: Sequence[Sequence[str]]) -> Message:
-    """Suggest what the user may have meant. `names` are shown in bold. `buttons` are (label, command) pairs."""
+    """Suggest what the user may have meant. `names` are shown in bold.
+
+    Each of the `buttons` is a label and a command, followed by an action id if it opens a form.
+    """
     pieces = re.split(f"({'|'.join(map(re.escape, names))})", said) if names else [said]
     line = text_line(*(text_run(piece, bold=piece in names) for piece in pieces if piece))
-    offers = [build_button(RUN_AGAIN, label, typed) for label, typed in buttons if len(typed) <= VALUE_MAX]
+    offers = [
+        build_button(action[0] if action else RUN_AGAIN, label, typed)
+        for label, typed, *action in buttons
+        if len(typed) <= VALUE_MAX
+    ]
     actions = map(actions_block, offers)  # an action id must be unique within its block
     return Message(fallback_text(said), (rich_text_block(line), *actions))
 

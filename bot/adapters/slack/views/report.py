@@ -48,7 +48,7 @@ class ThreadContent:
 
 
 def run_progress_message(
-    command: str, asker: str, step: RunProgress | None, *, name: str = "", seconds: float = 0
+    command: str, asker: str, step: RunProgress | None, *, name: str = "", seconds: float = 0, overdue: bool = False
 ) -> Message:
     """The progress message, without a mention so that it notifies nobody. `seconds` is the expected duration, or 0."""
     what = sanitize_text(command.partition(" ")[2] or command, 200)
@@ -60,6 +60,10 @@ def run_progress_message(
     progress = f"This takes about {format_count(max(1, round(seconds)), 'second')}." if seconds else ""
     if step is not None and step.hops is None and step.total > 1 and step.done:
         progress = f"{step.done} of {step.total} hosts have answered."
+    if overdue and step is not None and step.hops is None:
+        left = format_count(step.total - step.done, "host")
+        waiting = f"Still waiting for {left} to answer over SSH." if step.done < step.total else "Still running checks."
+        progress = f"{progress} {waiting}".strip()
     line = text_line("Checking ", text_run(what, bold=True), f"{owner}… {progress}".rstrip())
     hops = (bullet_list(step.hops),) if step and step.hops else ()
     buttons = (cancel_button(step.run),) if step else ()

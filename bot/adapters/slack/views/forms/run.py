@@ -6,7 +6,9 @@ from difflib import get_close_matches
 from typing import Any
 
 from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.parser import parse_command
+from bot.adapters.slack.syntax import parse_diagnosis
+from bot.adapters.slack.typed_names import TypedNames
+from bot.adapters.slack.typed_text import undo_formatting
 from bot.adapters.slack.views.answers import Catalog
 from bot.adapters.slack.views.blocks import Element, context_block, modal_view, plain_text, read_metadata
 from bot.adapters.slack.views.forms.fields import (
@@ -95,10 +97,12 @@ def read_run_form(state: Mapping[str, Any], catalog: Catalog) -> RunFormResult:
     if not target:
         return RunFormResult(None, {TARGET: "Choose a target."})
     try:
-        typed = parse_command(f"x {params}", catalog.playbooks)
+        typed = parse_diagnosis(
+            CommandWord.RUN, f"x {undo_formatting(params, bool)}", TypedNames(("x",), catalog.playbooks)
+        )
     except RequestError as error:
         return RunFormResult(None, {PARAMS: str(error)[:150]})
-    if typed.playbooks or typed.word is not CommandWord.RUN:
+    if typed.playbooks or typed.is_watch:
         return RunFormResult(None, {PARAMS: "Use the form name=value."})
     if CommandWord.PODS.value in playbooks and CommandWord.PODS.value not in catalog.playbooks:
         return replace(_check_pods_choice(Command(CommandWord.PODS, target), playbooks, typed.params), channel=channel)

@@ -8,7 +8,7 @@ from typing import Any
 
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.typed_names import quote_word
-from bot.adapters.slack.views.answers import VALUE_MAX, Catalog
+from bot.adapters.slack.views.answers import OPEN_WISH, VALUE_MAX, Catalog
 from bot.adapters.slack.views.blocks import (
     Block,
     Element,
@@ -45,8 +45,6 @@ CALLBACK = "wish.form"
 HOST, ACTION, WHAT, WHY = "wish.host", "wish.action", "wish.what", "wish.why"
 PARAMETER = "wish.param."
 ARGUMENTS = "wish.arguments"
-OPEN_WISH = "wish.open"
-"""Opens the form, prefilled from the command in the button's value."""
 READING = "Checking the host and planning the change. This takes a few seconds."
 
 
@@ -120,9 +118,12 @@ def _list_fields(action: ActionHelp, filled: Command, targets: Sequence[Target] 
     options = [option for option in listed if len(option["value"]) <= OPTION_VALUE_MAX]
     named = {name for one in targets or () for name in one.params}
     if options and len(options) == len(listed) < OPTIONS_MAX:
-        now = {f"{name}={value}{end}" for name, value in filled.params.items() for end in ("", "/tcp")}
+        now = {f"{name}={value}{end}" for name, value in filled.params.items() for end in ("", "/tcp", ".service")}
         wanted = [option["value"] for option in options if set(shlex.split(option["value"])) <= now]
-        first = max(wanted, key=len, default=options[0]["value"] if len(options) == 1 else "")
+        if not wanted:  # a partial request selects the only option that agrees with it
+            wanted = [option["value"] for option in options if _agrees(option["value"], filled.params)]
+            wanted = wanted if len(wanted) == 1 else []
+        first = max(wanted, key=len, default="")
         yield build_input(WHAT, "Target and current value", _build_menu(WHAT, options, first))
     else:
         named = set()
@@ -135,6 +136,12 @@ def _list_fields(action: ActionHelp, filled: Command, targets: Sequence[Target] 
         own = {parameter.name for parameter in action.parameters}
         typed = " ".join(f"{name}={value}" for name, value in filled.params.items() if name not in own)
         yield build_input(ARGUMENTS, "Arguments", build_text_input(ARGUMENTS, typed, "name=value"), optional=True)
+
+
+def _agrees(option: str, given: Mapping[str, str]) -> bool:
+    """Whether an option has each given value that it names. An address may be given without its port."""
+    values = dict(word.split("=", 1) for word in shlex.split(option) if "=" in word)
+    return all(f"{values[name]}:".startswith(f"{given[name]}:") for name in values.keys() & given.keys())
 
 
 def _parameter_field(parameter: ParameterHelp, value: str) -> Block:

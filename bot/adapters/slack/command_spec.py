@@ -1,0 +1,86 @@
+"""Defines an entry of the command table."""
+
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from enum import Enum, StrEnum
+from typing import TYPE_CHECKING
+
+from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.phrasing.sentence import Sentence
+from bot.adapters.slack.typed_names import TypedNames
+
+if TYPE_CHECKING:  # the handlers build views, and the help view reads the table
+    from bot.adapters.slack.inbound.dispatch import CommandRequest
+    from bot.adapters.slack.inbound.replies import Replies
+    from bot.adapters.slack.views.blocks import Message
+
+Handler = Callable[["Replies", "CommandRequest"], Awaitable["Message | None"]]
+"""Carries out a command. It returns the answer, or None if it has posted its own messages."""
+
+
+class Access(Enum):
+    """Who may use a command.
+
+    The dispatcher enforces MEMBER. For the higher levels, the handler passes the user to the engine, which enforces
+    them for every front end and logs a refusal. A test checks each command against its level.
+    """
+
+    GUEST = "Guest"
+    MEMBER = "Member"
+    POLICY_USER = "Policy user"
+    APPROVER = "Approver"
+
+
+class JobKind(StrEnum):
+    """The kind of the inbox job, which decides how it is queued and resumed. The values are stored."""
+
+    QUERY = "ask"
+    CONTROL = "order"
+    RUN = "run"
+    WATCH = "watch"
+    CHANGE = "wish"
+
+
+@dataclass(frozen=True, slots=True)
+class Arguments:
+    """A command's arguments. `parse` reads their exact syntax, and `collect` writes that syntax for a sentence."""
+
+    usage: str
+    parse: Callable[[CommandWord, str, TypedNames], Command]
+    collect: Callable[[Sentence], list[str]]
+    action: str = ""
+    """The action, if the command requests one specific change."""
+    single_host: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CommandSpec:
+    """Everything about one Slack command."""
+
+    name: str
+    word: CommandWord
+    label: str
+    """The task, as help shows it. Typed as a request, it must lead to this command."""
+    example: str
+    arguments: Arguments
+    keywords: tuple[str, ...]
+    """The patterns that ask for this command in a sentence: see `phrasing.patterns`."""
+    access: Access
+    handler: Handler
+    kind: JobKind = JobKind.QUERY
+    aliases: tuple[str, ...] = ()
+    terminal: str = ""
+    """The equivalent `netdiag` command."""
+    essential: bool = False
+    """Whether the short help lists it."""
+    reserved: bool = False
+    """Whether its name takes precedence over a playbook's. A new command must not take the name of a playbook."""
+
+    @property
+    def usage(self) -> str:
+        return f"{self.name} {self.arguments.usage}".strip()
+
+    @property
+    def changes_state(self) -> bool:
+        """Such a command is never run on a guess, and the first term of each keyword pattern is its verb."""
+        return self.access in (Access.POLICY_USER, Access.APPROVER)

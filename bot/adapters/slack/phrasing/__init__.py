@@ -1,0 +1,1 @@
+"""Reads a request in ordinary English by its keywords, in any order. There is no language model."""

@@ -1,0 +1,337 @@
+"""Collects a command's arguments from a sentence by their types, and writes them in the command's exact syntax."""
+
+from collections.abc import Callable, Mapping, Sequence
+
+from bot.adapters.slack.phrasing import vocabulary
+from bot.adapters.slack.phrasing.patterns import is_topic, list_places, score_pattern
+from bot.adapters.slack.phrasing.sentence import Kind, Sentence, Token
+from bot.adapters.slack.typed_names import looks_like_host, quote_word
+from bot.core.hosts.url import is_url
+from bot.core.path.question import CAPTURE
+from bot.core.report.watch import OFFERED_WATCH
+
+Collector = Callable[[Sentence], list[str]]
+NO_REASON = "no reason given"
+DEFAULT_SILENCE = "2h"
+"""Offered on a button if the request has no duration."""
+
+
+def find_target(sentence: Sentence) -> str:
+    """The hosts that a sentence names, as one selector, or ""."""
+    named = [token for token in sentence.find(Kind.HOST) if not token.negated]
+    if any(looks_like_host(token.value) for token in named):
+        # In "the web server on node-3", the group `web` only describes the host.
+        named = [token for token in named if not token.value.isalpha() or _is_listed(token, sentence)]
+    hosts = [token.value for token in named]
+    if not hosts:
+        ends = (sentence.names.find_name(token.text.partition(":")[0]) for token in sentence.find(Kind.ENDPOINT))
+        hosts = [host for host in ends if host] or sentence.values(Kind.ALL)
+    excluded = [f"!{token.value}" for token in sentence.find(Kind.HOST) if token.negated]
+    return ",".join(dict.fromkeys([*hosts, *excluded])) if hosts else ""
+
+
+def _is_listed(token: Token, sentence: Sentence) -> bool:
+    place = sentence.tokens.index(token)
+    neighbors = sentence.tokens[max(place - 1, 0) : place] + sentence.tokens[place + 1 : place + 2]
+    return token.previous == "on" or any(one.kind is Kind.HOST or one.word == "and" for one in neighbors)
+
+
+def _list_names(sentence: Sentence) -> list[Token]:
+    """The tokens that may be the name of a service, script or sweep, starting with the most likely."""
+    found = [one for one in sentence.find(Kind.UNKNOWN, Kind.NAME) if not one.negated]
+    return sorted(found, key=lambda token: not _follows_verb(token, sentence))
+
+
+def _follows_verb(token: Token, sentence: Sentence) -> bool:
+    return any(one.word == token.previous and (one.leads or one.word == "run") for one in sentence.tokens)
+
+
+def _find_after(sentence: Sentence, words: Sequence[str], *kinds: Kind) -> str:
+    return next((token.value for token in sentence.find(*kinds) if token.previous in words), "")
+
+
+def _find_only(sentence: Sentence, *kinds: Kind) -> str:
+    values = sentence.values(*kinds)
+    return values[0] if len(values) == 1 else ""
+
+
+def _find_reason(sentence: Sentence) -> str:
+    return sentence.reason or " ".join(sentence.values(Kind.TICKET))
+
+
+def _find_stated_reason(sentence: Sentence) -> str:
+    """The reason, or else the words from the first unknown one on: "mute web-1 for 2h, kernel upgrade"."""
+    unknown = next(iter(sentence.find(Kind.UNKNOWN)), None)
+    if reason := _find_reason(sentence):
+        return reason
+    if unknown is None:
+        return NO_REASON
+    rest = sentence.tokens[sentence.tokens.index(unknown) :]
+    return " ".join(token.text for token in rest if token.kind is not Kind.DURATION)
+
+
+def _find_new_value(sentence: Sentence) -> str:
+    numbers = [token for token in sentence.find(Kind.NUMBER) if token.previous not in ("from", "by", "at")]
+    after_to = [token for token in numbers if token.previous == "to"]
+    if after_to:  # a value can be several numbers: "to 1024 65000"
+        following = sentence.tokens[sentence.tokens.index(after_to[0]) :]
+        count = next((place for place, one in enumerate(following) if one.kind is not Kind.NUMBER), len(following))
+        return " ".join(token.value.replace(",", "") for token in following[:count])
+    if len(numbers) == 1:
+        return numbers[0].value.replace(",", "")
+    return _find_after(sentence, ["to"], Kind.UNKNOWN)
+
+
+def collect_nothing(_sentence: Sentence) -> list[str]:
+    return []
+
+
+def collect_target(sentence: Sentence) -> list[str]:
+    return [find_target(sentence)]
+
+
+def collect_filter(sentence: Sentence) -> list[str]:
+    """The target of a list that covers all hosts by default."""
+    target = find_target(sentence)
+    return [] if target == "all" else [target]
+
+
+def collect_change_filter(sentence: Sentence) -> list[str]:
+    return sentence.values(Kind.ID)[:1] or collect_filter(sentence)
+
+
+def collect_id(sentence: Sentence) -> list[str]:
+    return sentence.values(Kind.ID)
+
+
+def collect_period(sentence: Sentence) -> list[str]:
+    return [find_target(sentence), *sentence.values(Kind.DURATION, Kind.TIME)[:1]]
+
+
+def collect_key(sentence: Sentence) -> list[str]:
+    keys = sentence.values(Kind.KEY, Kind.ASSIGNMENT) or sentence.values(Kind.NAME)
+    return [find_target(sentence), *(key.partition("=")[0] for key in keys[:1])]
+
+
+def collect_address(sentence: Sentence) -> list[str]:
+    return [find_target(sentence), *sentence.values(Kind.ENDPOINT, Kind.ADDRESS)[:1]]
+
+
+def collect_help(sentence: Sentence) -> list[str]:
+    return ["all"] if sentence.find(Kind.ALL) or sentence.has("command|more") else []
+
+
+def collect_diagnosis(sentence: Sentence) -> list[str]:
+    target = find_target(sentence)
+    if not target and len(sentence.tokens) == 1:
+        target = "".join(sentence.values(Kind.UNKNOWN))
+    if not target and not sentence.names.thread.target:
+        target = _find_only(sentence, Kind.NAME, Kind.ADDRESS)  # the engine resolves it, or lists the hosts
+    if not target and sentence.has("any|which") and not sentence.names.thread.target:
+        target = "all"  # "any DNS problems?"
+    words = [target, *_find_playbooks(sentence), *map(quote_word, sentence.values(Kind.PARAMETER))]
+    span = _find_after(sentence, ["for"], Kind.DURATION)
+    if span and not sentence.has(f"{vocabulary.SYMPTOM}|been"):  # "slow for 2h" does not ask for a watch
+        words += ["for", span]
+    return words
+
+
+def collect_watch(sentence: Sentence) -> list[str]:
+    span = _find_only(sentence, Kind.DURATION) or OFFERED_WATCH
+    return [find_target(sentence), *_find_playbooks(sentence), "for", span]
+
+
+def _find_playbooks(sentence: Sentence) -> list[str]:
+    """The playbooks for the subjects that a sentence names. Empty for a full diagnosis."""
+    if sentence.has("besides|except|excluding|skip") and not any(one.negated for one in sentence.find(Kind.HOST)):
+        return []
+    found: list[str] = []
+    for token in sentence.tokens:
+        for word in token.keywords if not token.negated else ():
+            # "traffic is slow" describes a symptom, and does not ask for the playbook `traffic`.
+            if word in vocabulary.TOPICS:
+                found += vocabulary.TOPICS[word]
+            elif "-" in word or not sentence.has(vocabulary.SYMPTOM):
+                found.append(word)
+    return list(dict.fromkeys(filter(None, map(sentence.names.find_playbook, found))))
+
+
+def collect_path(sentence: Sentence) -> list[str]:
+    places = list_places(sentence)
+    hosts = [token for token in places if token.kind is Kind.HOST or ("/" in token.text and not is_url(token.value))]
+    sources = [token for token in hosts if token.previous == "from"]
+    if not sources and len(places) > 1:
+        sources = [token for token in hosts if token.previous not in ("to", "reach")]
+    destinations = [token for token in places if not sources or token is not sources[0]]
+    if not destinations:
+        return [token.value for token in sources]
+    destination = max(destinations, key=lambda token: (token.kind is Kind.ENDPOINT, token.previous in ("to", "reach")))
+    end = destination.value
+    if destination.kind is not Kind.ENDPOINT and (port := _find_port(sentence)):
+        end = f"[{end}]:{port}" if ":" in end else f"{end}:{port}"
+    if sentence.has("udp") and end.rpartition(":")[2].isdigit():
+        end += "/udp"
+    return [*(token.value for token in sources[:1]), end, *([CAPTURE] if sentence.has("capture|tcpdump") else [])]
+
+
+def _find_port(sentence: Sentence) -> str:
+    if port := _find_after(sentence, ["port"], Kind.NUMBER) or _find_only(sentence, Kind.NUMBER):
+        return port.removeprefix(":")
+    known = (vocabulary.WELL_KNOWN_PORTS.get(token.word) for token in sentence.tokens)
+    return next((str(port) for port in known if port), "")
+
+
+def collect_audit_filters(sentence: Sentence) -> list[str]:
+    words = collect_filter(sentence)
+    person = _find_only(sentence, Kind.PERSON) or _find_after(sentence, ["by", "did", "has", "for"], Kind.UNKNOWN)
+    if not person and any(one.word == "my" or (one.previous, one.word) in _MYSELF for one in sentence.tokens):
+        person = "me"
+    if person:
+        words += ["by", person]
+    for token in sentence.find(Kind.DURATION, Kind.TIME):
+        words += ["until" if token.previous in ("until", "before", "to") else "since", token.value]
+    return [*words, "csv"] if sentence.has("csv|export|download") else words
+
+
+_MYSELF = (("by", "me"), ("did", "i"), ("have", "i"))
+
+
+def collect_halt(sentence: Sentence) -> list[str]:
+    if reason := _find_reason(sentence):
+        return [reason]
+    verb = next((place for place, token in enumerate(sentence.tokens) if token.leads), 0)
+    rest = sentence.tokens[verb + 1 :]
+    if all(token.is_filler or token.kind is Kind.ALL or "change" in token.keywords for token in rest):
+        return [NO_REASON]
+    return [token.text for token in rest]
+
+
+def collect_silence(sentence: Sentence) -> list[str]:
+    target = find_target(sentence) or sentence.names.thread.host
+    if not target:
+        return []
+    findings = [token.value for token in sentence.find(Kind.NAME) if "-" in token.value]
+    if not findings:  # the ids of a subject's findings start with its name
+        findings = [f"{min(one.keywords, key=len)}*" for one in sentence.tokens if is_topic(one, sentence)]
+    span = _find_only(sentence, Kind.DURATION) or DEFAULT_SILENCE
+    subject = map(quote_word, sentence.values(Kind.PARAMETER))
+    return [target, *findings[:1], *subject, "for", span, "because", _find_stated_reason(sentence)]
+
+
+def collect_expected_finding(sentence: Sentence) -> list[str]:
+    target = find_target(sentence) or sentence.names.thread.host
+    if not target:
+        return []
+    subject = map(quote_word, sentence.values(Kind.NAME, Kind.PARAMETER))
+    return [target, *subject, "because", _find_stated_reason(sentence)]
+
+
+def collect_sweep(sentence: Sentence) -> list[str]:
+    """The name and the action. Without a name, the command lists the sweeps."""
+    before = {token.previous for token in sentence.tokens if "sweep" in token.keywords}
+    typed = {token.word for token in sentence.tokens if "sweep" in token.keywords}
+    beside = (token for token in sentence.tokens if token.word in before or token.previous in typed)
+    verbs = f"{vocabulary.STOP}|{vocabulary.RESUME}|start|trigger|all".split("|")
+    named = (token for token in beside if token.kind is not Kind.DURATION and not token.is_filler)
+    name = next((token.text for token in named if token.word not in verbs), "")
+    if not name:
+        return []
+    if sentence.has(vocabulary.RESUME):
+        return [name, "resume"]
+    if sentence.has(vocabulary.STOP):
+        span = _find_only(sentence, Kind.DURATION) or DEFAULT_SILENCE
+        return [name, "pause", span, _find_reason(sentence) or NO_REASON]
+    return [name, "now"]
+
+
+def _write_change(sentence: Sentence, values: Mapping[str, str], action: str = "") -> list[str]:
+    """The arguments of a change request. Values that were not found are left for the form."""
+    given = [f"{name}={value}" for name, value in values.items() if value] + sentence.values(Kind.PARAMETER)
+    reason = _find_reason(sentence)
+    return [find_target(sentence), action, *map(quote_word, given), *(["because", reason] if reason else [])]
+
+
+def collect_setting(sentence: Sentence) -> list[str]:
+    keys = sentence.values(Kind.KEY, Kind.ASSIGNMENT)
+    if not keys and sentence.has("conntrack"):
+        keys = [vocabulary.SYSCTL_NAMES["conntrack-max"]]
+    if not keys:
+        return _write_change(sentence, {})
+    key, _, value = keys[0].partition("=")
+    value = value or _find_new_value(sentence)
+    if not value and sentence.has("enable|turn-on"):
+        value = "1"
+    if not value and sentence.has("disable|turn-off"):
+        value = "0"
+    return _write_change(sentence, {key: value} if value else {"key": key})
+
+
+def collect_timeouts(sentence: Sentence) -> list[str]:
+    named = [word for word in ("tcpfin", "udp", "tcp") if sentence.has(word)]
+    if sentence.has("fin|fin-wait|fin_wait"):
+        named = ["tcpfin"]
+    value = _find_new_value(sentence) or _find_only(sentence, Kind.DURATION).removesuffix("s")
+    return _write_change(sentence, {named[0]: value} if len(named) == 1 and value.isdigit() else {})
+
+
+def collect_real_server(sentence: Sentence) -> list[str]:
+    addresses = sentence.find(Kind.ENDPOINT, Kind.ADDRESS)
+    services = [one for one in addresses if one.previous in ("from", "service", "vip", "virtual-service", "behind")]
+    servers = [one for one in addresses if one not in services]
+    if not services and len(servers) > 1 and servers[0].previous not in vocabulary.REAL_SERVER.split("|"):
+        services = [servers.pop(0)]  # the order of the exact syntax
+    values = {"service": services[:1], "real_server": servers[:1]}
+    return _write_change(sentence, {name: found[0].value for name, found in values.items() if found})
+
+
+def _find_unit(sentence: Sentence) -> str:
+    """The word after the verb, or else the only word that can be a name."""
+    daemons = [one for one in sentence.tokens if one.word in vocabulary.DAEMONS]
+    candidates = _list_names(sentence) + daemons
+    likely = [token for token in candidates if _follows_verb(token, sentence)] or candidates
+    return likely[0].text if len(likely) == 1 else ""
+
+
+def collect_unit(sentence: Sentence) -> list[str]:
+    return _write_change(sentence, {"unit": _find_unit(sentence)})
+
+
+def collect_script(sentence: Sentence) -> list[str]:
+    return _write_change(sentence, {"script": "".join(token.text for token in _list_names(sentence)[:1])})
+
+
+def collect_action(sentence: Sentence) -> list[str]:
+    scores = {
+        action: max(score_pattern(pattern, sentence, is_order=True) for pattern in patterns)
+        for action, patterns in vocabulary.ACTION_KEYWORDS.items()
+    }
+    action = max(scores, key=lambda name: scores[name])
+    if not scores[action]:
+        return _write_change(sentence, {})
+    return _write_change(sentence, _find_action_values(action, sentence), action)
+
+
+def _find_action_values(action: str, sentence: Sentence) -> Mapping[str, str]:
+    device = _find_only(sentence, Kind.INTERFACE)
+    if action.startswith("route."):
+        networks = [value for value in sentence.values(Kind.ADDRESS) if "/" in value]
+        if sentence.has("default-route|default"):
+            networks.append("0.0.0.0/0")
+        if action == "route.delete":
+            return {"to": "".join(networks[:1])}
+        gateways = [value for value in sentence.values(Kind.ADDRESS) if "/" not in value]
+        via = _find_after(sentence, ["via", "gateway", "through"], Kind.ADDRESS)
+        if not via and networks and len(gateways) == 1:
+            via = gateways[0]
+        return {"to": "".join(networks[:1]), "via": via, "dev": device}
+    if action == "link.set" and sentence.has("mtu"):
+        return {"dev": device, "attribute": "mtu", "value": _find_new_value(sentence)}
+    values = {
+        "link.set": {"dev": device},
+        "service.reload": {"unit": _find_unit(sentence)},
+        "container.restart": {"container": _find_unit(sentence) if sentence.has("container") else ""},
+        "process.terminate": {"pid": _find_only(sentence, Kind.NUMBER)},
+        "sockets.kill": {"port": _find_after(sentence, ["port"], Kind.NUMBER)},
+        "module.load": {"module": _find_unit(sentence)},
+    }
+    return values[action]

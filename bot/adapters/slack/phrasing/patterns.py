@@ -1,0 +1,103 @@
+"""Matches keyword patterns against a sentence.
+
+A pattern is a list of terms that must all occur, in any order: `set|raise <key>`. A term lists alternatives: words,
+token types such as `<host>`, and the conditions in `_CONDITIONS`.
+A term that starts with `!` must not occur.
+"""
+
+from collections.abc import Callable, Iterable, Mapping
+from functools import cache
+
+from bot.adapters.slack.phrasing import vocabulary
+from bot.adapters.slack.phrasing.sentence import Kind, Sentence, Token
+
+FIRST_WORD_BONUS = 1.5
+"""A request usually starts with what it is about, so that word outweighs one other keyword."""
+COMMAND_BONUS = 2.0
+"""An order outweighs the symptom before it: "nginx is stuck, restart it"."""
+
+
+def list_places(sentence: Sentence) -> list[Token]:
+    """The tokens that can be an end of a connection."""
+    places = sentence.find(Kind.HOST, Kind.ENDPOINT, Kind.ADDRESS, Kind.NAME)
+    return [token for token in places if token.kind is not Kind.NAME or "." in token.text or "/" in token.text]
+
+
+def _has_two_ends(sentence: Sentence) -> bool:
+    places = list_places(sentence)
+    starts_in_thread = sentence.names.thread.host and any(one.value != sentence.names.thread.host for one in places)
+    return len(places) > 1 or bool(starts_in_thread)
+
+
+_CONDITIONS: Mapping[str, Callable[[Sentence], bool]] = {
+    "<thread>": lambda sentence: bool(sentence.names.thread.target),
+    "<question>": lambda sentence: sentence.is_question,
+    "<two-ends>": _has_two_ends,
+    "<other-host>": lambda sentence: bool({*sentence.values(Kind.HOST, Kind.ALL)} - {sentence.names.thread.target}),
+    "<known-endpoint>": lambda sentence: any(
+        sentence.names.find_name(token.text.partition(":")[0]) for token in sentence.find(Kind.ENDPOINT)
+    ),
+    "<exact-playbook>": lambda sentence: any(
+        sentence.names.find_playbook(token.value)
+        for token in sentence.tokens
+        if "-" in token.value and not token.is_joined
+    ),
+}
+"""Properties of the whole sentence. They add nothing to the score."""
+
+
+@cache
+def _split_terms(pattern: str) -> tuple[tuple[bool, frozenset[str]], ...]:
+    return tuple((term.startswith("!"), frozenset(term.removeprefix("!").split("|"))) for term in pattern.split())
+
+
+def list_keywords(patterns: Iterable[str]) -> frozenset[str]:
+    terms = (term for pattern in patterns for is_absent, term in _split_terms(pattern) if not is_absent)
+    return frozenset(word for term in terms for word in term if not word.startswith("<"))
+
+
+def list_verbs(patterns: Iterable[str]) -> frozenset[str]:
+    return list_keywords(pattern.split()[0] for pattern in patterns)
+
+
+def is_topic(token: Token, sentence: Sentence) -> bool:
+    return any(word in vocabulary.TOPICS or sentence.names.find_playbook(word) for word in token.keywords)
+
+
+def _matches(token: Token, term: frozenset[str], sentence: Sentence) -> bool:
+    if token.negated:
+        return False
+    return f"<{token.kind}>" in term or bool(token.keywords & term) or ("<topic>" in term and is_topic(token, sentence))
+
+
+def _is_order(token: Token, term: frozenset[str]) -> bool:
+    """Whether a token asks for the verb to be done. "restarts" and "the restart" only describe something."""
+    return token.imperative and (token.word in term or token.corrected or token.kind is not Kind.WORD)
+
+
+def score_pattern(pattern: str, sentence: Sentence, *, is_order: bool = False) -> float:
+    """One point for each term, plus a bonus for the leading word. 0 if the pattern does not match.
+
+    With `is_order`, the first term is a verb that must be used as an order.
+    """
+    used: list[Token] = []
+    for is_absent, term in _split_terms(pattern):
+        if condition := next((_CONDITIONS[name] for name in term if name in _CONDITIONS), None):
+            if condition(sentence) is is_absent:
+                return 0
+            continue
+        found = [token for token in sentence.tokens if _matches(token, term, sentence)]
+        if is_absent:
+            if found:
+                return 0
+            continue
+        found = [token for token in found if not any(token is other for other in used)]
+        if is_order and not used:
+            found = [token for token in found if _is_order(token, term)]
+        if not found:
+            return 0
+        used.append(max(found, key=lambda token: token.leads))
+    if is_order and used[0].leads:
+        return len(used) + COMMAND_BONUS
+    first = next((token for token in sentence.tokens if token.leads), None)
+    return len(used) + (FIRST_WORD_BONUS if any(token is first for token in used) else 0)

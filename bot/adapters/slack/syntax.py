@@ -1,0 +1,259 @@
+"""Parses the exact syntax of each command's arguments. `parser` falls back to `phrasing` if it does not fit."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.phrasing.sentence import split_reason
+from bot.adapters.slack.phrasing.vocabulary import PLACEHOLDERS
+from bot.adapters.slack.typed_audit import read_audit_filters
+from bot.adapters.slack.typed_names import Misread, TypedNames, UsageError, clean_word
+from bot.adapters.slack.typed_text import split_words
+from bot.adapters.slack.typed_wishes import WishVerb, find_sysctl_key, read_typed_wish
+from bot.core.durations import parse_duration
+from bot.core.errors import RequestError
+from bot.core.faults import silence
+from bot.core.path.question import CAPTURE, parse_question
+from bot.core.report.watch import OFFERED_WATCH, parse_watch
+from bot.core.text import sanitize_text
+
+AUDIT_USAGE = "[TARGET] [by PERSON] [since TIME] [until TIME] [csv]"
+_HOST_LIST = re.compile(r"^(?:[^\s,]+,\s*)+")
+_WATCH = re.compile(
+    r"(?P<diagnosis>.*?)(?:^|\s)for\s+(?P<span>[0-9][0-9.]*\s?[a-z]+(?:\s?[0-9]+\s?[a-z]+)?)[.!?]?", re.IGNORECASE
+)
+
+
+def _split(text: str, names: TypedNames) -> list[str]:
+    return names.join_numbers(split_words(text))
+
+
+def _unexpected(word: str) -> UsageError:
+    return UsageError(f'unexpected "{sanitize_text(word, 60)}"')
+
+
+def parse_nothing(word: CommandWord, text: str, names: TypedNames) -> Command:
+    if words := _split(text, names):
+        raise _unexpected(words[0])
+    return Command(word)
+
+
+def parse_thread_command(word: CommandWord, text: str, names: TypedNames) -> Command:
+    if not names.thread.again:
+        raise RequestError(f'"{word}" only works in the thread of a diagnosis: name a host instead')
+    return parse_nothing(word, text, names)
+
+
+def parse_help(word: CommandWord, text: str, names: TypedNames) -> Command:
+    return Command(word, "all") if text.lower() == "all" else parse_nothing(word, text, names)
+
+
+def parse_id(word: CommandWord, text: str, names: TypedNames) -> Command:
+    words = _split(text, names)
+    if not words or names.find_target(words[0]) or names.is_keyword(words[0]):
+        raise UsageError(f'"{word}" needs an id')
+    if words[1:]:
+        raise _unexpected(words[1])
+    return Command(word, clean_word(words[0]))
+
+
+@dataclass(frozen=True, slots=True)
+class TargetSyntax:
+    """`TARGET [EXTRA]`, in any order. `extra` is a regular expression for the second argument, if there is one."""
+
+    required: bool = True
+    single_host: bool = False
+    from_thread: bool = True
+    extra: str = ""
+
+    def __call__(self, word: CommandWord, text: str, names: TypedNames) -> Command:
+        words = _split(text, names)
+        extra = ""
+        # A real server or a glob after the target is a filter, although it could select hosts.
+        is_filter = words and (not names.find_target(words[-1]) or re.fullmatch(r"[\d.]+|.*\*.*", words[-1]))
+        if is_filter and (words[1:] or names.thread.target) and self._is_extra(words[-1], names):
+            extra = clean_word(words.pop())
+        elif words[1:] and not names.find_target(words[0]) and self._is_extra(words[0], names):
+            extra = clean_word(words.pop(0))
+        target = self._read_target(words, names)
+        if self.required and not target:
+            raise UsageError(f'"{word}" needs a target')
+        if word is CommandWord.SYSCTL and "=" in extra:
+            raise Misread("sysctl only reads. Use set to request a change.", ("set",), (f"set {target} {extra}",))
+        return Command(word, target, rest=extra)
+
+    def _is_extra(self, word: str, names: TypedNames) -> bool:
+        is_prose = names.is_filler(word) or clean_word(word).lower() in PLACEHOLDERS
+        return bool(self.extra and re.fullmatch(self.extra, clean_word(word))) and not is_prose
+
+    def _read_target(self, words: Sequence[str], names: TypedNames) -> str:
+        if not words and self.from_thread:
+            return names.thread.host if self.single_host else names.thread.target
+        if len(words) == 1 and not names.is_keyword(words[0]) and not words[0][:1].isdigit():
+            return names.find_target(words[0]) or clean_word(words[0])  # the log also has hosts that were removed
+        for place, piece in enumerate(words):
+            if not names.find_target(piece) or (place > 0 and self.single_host):
+                raise _unexpected(piece)
+        return ",".join(map(names.find_target, words))
+
+
+def parse_audit(word: CommandWord, text: str, names: TypedNames) -> Command:
+    target, filters = read_audit_filters(_split(text, names), names, f"audit {AUDIT_USAGE}")
+    return Command(word, target, params=filters)
+
+
+def parse_diagnosis(_word: CommandWord, text: str, names: TypedNames) -> Command:
+    """Parse `TARGET [PLAYBOOK ...] [NAME=VALUE ...] [for 2m]`. Without a target, the result is a prefilled form."""
+    watch = _WATCH.fullmatch(text)
+    targets: list[str] = []
+    playbooks: list[str] = []
+    params: dict[str, str] = {}
+    words = _split(watch["diagnosis"] if watch else text, names)
+    for place, piece in enumerate(words):
+        target, playbook = names.find_target(piece), names.find_playbook(piece)
+        if "=" in piece and place > 0 and not words[place - 1].endswith(","):
+            _add_parameter(params, piece)
+        elif playbook and (targets or not target):
+            playbooks.append(playbook)
+        elif target or "=" in piece or (place == 0 and _is_unknown_target(words, names)):
+            targets.append(target or clean_word(piece))
+        else:
+            raise names.explain(words, place)
+    target = ",".join(targets) or names.thread.target
+    chosen = tuple(dict.fromkeys(playbooks))
+    if watch is None:
+        return Command(CommandWord.RUN if target else CommandWord.FORM, target, chosen, params)
+    if not target:
+        raise UsageError("a watch needs a target")
+    parse_watch(watch["span"])
+    return Command(CommandWord.RUN, target, chosen, params, watch["span"])
+
+
+def _is_unknown_target(words: Sequence[str], names: TypedNames) -> bool:
+    """Whether the first word is left to the engine, which resolves it or lists the hosts."""
+    if names.is_keyword(words[0]) or names.thread.target or any(map(names.find_target, words)):
+        return False
+    return not names.find_close(names.find_unknown(words[0]))[1]
+
+
+def parse_watch_command(word: CommandWord, text: str, names: TypedNames) -> Command:
+    return parse_diagnosis(word, text if _WATCH.fullmatch(text) else f"{text} for {OFFERED_WATCH}", names)
+
+
+def _add_parameter(params: dict[str, str], piece: str) -> None:
+    name, _, value = piece.partition("=")
+    if not name:
+        raise RequestError(f'"{sanitize_text(piece, 60)}" has no name before "=": use name=value')
+    if "." in name and find_sysctl_key(name):  # a request to set it
+        raise _unexpected(piece)
+    if name in params:
+        raise RequestError(f'"{sanitize_text(name, 60)}" is given twice')
+    params[name] = value
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeSyntax:
+    """`HOST VALUES because REASON`. Missing parts stay empty, and a form asks for them."""
+
+    verb: WishVerb
+
+    def __call__(self, word: CommandWord, text: str, names: TypedNames) -> Command:
+        wish = read_typed_wish(self.verb, text, names, split_words)
+        filler = [piece for piece in split_reason(text)[0].split() if names.is_filler(piece)]
+        if filler and not wish.params:  # "timeouts on web-1" is a symptom
+            raise _unexpected(filler[0])
+        return Command(word, wish.target, (wish.action,) if wish.action else (), dict(wish.params), wish.reason)
+
+
+def parse_silence(word: CommandWord, text: str, names: TypedNames) -> Command:
+    typed = _complete_hosts(text, names)
+    request = silence.parse_silence(typed)
+    _refuse_prose(request, names)
+    return Command(word, rest=typed)
+
+
+def parse_expect(word: CommandWord, text: str, names: TypedNames) -> Command:
+    typed = _complete_hosts(text, names)
+    _refuse_prose(silence.parse_expected(typed), names)
+    return Command(word, rest=typed)
+
+
+def _refuse_prose(request: silence.SilenceRequest, names: TypedNames) -> None:
+    for word in (request.hosts, *request.findings.split()):
+        if not names.find_target(word) and (word.lower() in PLACEHOLDERS or names.is_filler(word)):
+            raise _unexpected(word)
+
+
+def _complete_hosts(rest: str, names: TypedNames) -> str:
+    """The text with its leading hosts as the inventory spells them, or with the host of the thread."""
+    if names.thread.host and not any(map(names.find_target, rest.split()[:1])):
+        rest = f"{names.thread.host} {rest}"
+    hosts, blank, more = _HOST_LIST.sub(lambda found: "".join(found[0].split()), rest).partition(" ")
+    return f"{names.find_target(hosts) or hosts}{blank}{more}"
+
+
+def parse_halt(word: CommandWord, text: str, _names: TypedNames) -> Command:
+    if not text:
+        raise UsageError("the kill switch needs a reason")
+    return Command(word, rest=text)
+
+
+def parse_sweep(word: CommandWord, text: str, _names: TypedNames) -> Command:
+    name, _, action = text.partition(" ")
+    if not name:
+        return Command(CommandWord.SWEEPS)
+    return Command(word, name, rest=_check_sweep_action(name, action.strip()))
+
+
+def _check_sweep_action(name: str, act: str) -> str:
+    """Check the action of `sweep NAME ACTION` and return it in its normal form. Raises RequestError."""
+    verb, _, rest = act.partition(" ")
+    verb = verb.lower()
+    if verb not in ("now", "pause", "resume"):
+        said = f'unknown sweep action "{verb}"' if verb else f"no action given for sweep {name}"
+        raise UsageError(f"{said}")
+    if verb != "pause":
+        if rest.strip():
+            raise UsageError(f'unexpected "{rest.strip()}" after "{verb}"')
+        return verb
+    _, why = parse_pause(rest)
+    if not why:
+        raise UsageError("a pause needs a reason")
+    return f"pause {rest.strip()}"
+
+
+def parse_pause(text: str) -> tuple[int, str]:
+    """Parse `2h REASON` or `for 2h because REASON` into seconds and reason. Raises RequestError."""
+    words = text.split()
+    words = words[1:] if words[:1] == ["for"] else words
+    for count in range(min(len(words), 4), 0, -1):
+        try:
+            seconds = int(parse_duration(" ".join(words[:count])))
+        except RequestError:
+            continue
+        why = words[count:]
+        return seconds, " ".join(why[1:] if why[:1] == ["because"] else why)
+    raise UsageError("missing or invalid duration")
+
+
+def parse_path(_word: CommandWord, text: str, names: TypedNames) -> Command:
+    ends = [word for word in _split(text, names) if word.lower() not in ("from", "to")]
+    captures = len(ends) > 1 and ends[-1].lower().lstrip("-") == CAPTURE and ends[-1] not in names.targets
+    if names.thread.host and len(ends) == 1 + captures:
+        ends.insert(0, names.thread.host)
+    is_prose = any(names.is_keyword(end) and not names.find_target(end) for end in ends[:2])
+    if len(ends) != 2 + captures or is_prose or re.search(r"\bto \S+ from\b", text):
+        raise UsageError("a path needs a source and a destination")
+    begin, end = map(names.read_place, ends[:2])
+    return ask_for_path(begin, f"{end} {CAPTURE}" if captures else end)
+
+
+def ask_for_path(begin: str, end: str) -> Command:
+    """The `path` command for these endpoints. Raises RequestError."""
+    question = parse_question(begin, end)
+    if question.url and question.url.query:
+        raise RequestError(
+            "a query string can hold a secret, and commands from Slack are stored: remove it, or use the netdiag CLI"
+        )
+    return Command(CommandWord.PATH, question.begin, rest=question.typed_end)

@@ -1,0 +1,90 @@
+"""Every entry of the command table: its help, its phrasings, and its access level in the whole bot."""
+
+import asyncio
+import shutil
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import pytest
+import pytest_asyncio
+
+from bot.adapters.slack.command_spec import Access, CommandSpec
+from bot.adapters.slack.command_table import COMMANDS, find_spec
+from bot.adapters.slack.parser import parse_command
+from bot.app import open_app
+from bot.app.serve import run_bot
+from bot.settings import load_settings
+from netdiag_demo.fleet.inventory_files import write_policy, write_yaml
+from netdiag_demo.fleet.replay import RECORDINGS
+from netdiag_demo.slack import LocalSlack
+from tests.adapters.slack import outcomes
+from tests.fakes.notifications import said
+
+NAMED = [spec for spec in COMMANDS if spec.name]
+REQUESTS = outcomes.read_requests(Path(__file__).with_name("requests.txt"))
+
+
+@pytest.mark.parametrize(("text", "expected"), REQUESTS, ids=[text for text, _ in REQUESTS])
+def test_a_request_has_its_outcome(text: str, expected: str) -> None:
+    assert outcomes.describe_outcome(text) == expected
+
+
+@pytest.mark.parametrize("spec", [spec for spec in NAMED if spec.name != "again"], ids=lambda spec: spec.name)
+def test_the_example_in_help_is_its_command(spec: CommandSpec) -> None:
+    assert find_spec(parse_command(spec.example, outcomes.PLAYBOOKS, outcomes.HOSTS, outcomes.THREAD)) is spec
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="module")
+async def slack(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LocalSlack]:
+    """The whole bot. Dave is a guest, Carol is a member who is not in the policy, and Bob is an approver."""
+    home = tmp_path_factory.mktemp("access")
+    inventory = shutil.copytree(RECORDINGS, home / "inventory/recordings").parent
+    host = {"address": "recorded", "transport": "replay", "recording": "recordings/node-1.yaml"}
+    write_yaml(inventory / "hosts.yaml", {"hosts": dict.fromkeys(("web-1", "lb-1"), host)})
+    write_yaml(inventory / "sweeps.yaml", {"sweeps": {"nightly": {"every": "24h", "target": "all", "owner": "bob"}}})
+    stop = asyncio.Event()
+    ready = asyncio.Event()
+    async with await LocalSlack.start(rates=False) as local:
+        write_policy(inventory, {name: {"slack": local.people[name]} for name in ("alice", "bob")}, "never")
+        given = {"slack_bot_token": local.bot_token, "slack_app_token": local.app_token, "slack_api_url": local.api_url}
+        settings = load_settings({"state": home / "state", "inventory": inventory} | given, environ={"HOME": str(home)})
+        async with open_app(settings) as app, asyncio.TaskGroup() as tasks:
+            tasks.create_task(run_bot(app, stop=stop, ready=ready))
+            async with asyncio.timeout(60):
+                await ready.wait()
+            try:
+                yield local
+            finally:
+                stop.set()
+
+
+async def find_answer(slack: LocalSlack, user: str, text: str) -> str:
+    """The first reply to a mention, after any notice that the bot is waiting."""
+    root = (await slack.post_as(user, "#netops", f"@netdiag {text}")).message
+    assert root is not None
+
+    def list_answers() -> list[str]:
+        replies = (said(one) for one in slack.thread("#netops", root.ts) if one.ts != root.ts)
+        return [reply for reply in replies if "Request received" not in reply]
+
+    await slack.until(list_answers, 60)
+    return list_answers()[0]
+
+
+@pytest.mark.asyncio(loop_scope="module")
+@pytest.mark.parametrize("spec", NAMED, ids=lambda spec: spec.name)
+async def test_a_command_admits_exactly_the_users_of_its_access_level(slack: LocalSlack, spec: CommandSpec) -> None:
+    text = {
+        "propose": "propose web-1 module.load module=tcp_bbr because INC-42",
+        "unsilence": "unsilence {id}",
+        "unexpect": "unexpect {id}",
+    }.get(spec.name, spec.example)
+    if "{id}" in text:
+        await find_answer(slack, "bob", "silence lb-1 for 1h because test")
+        listed = await find_answer(slack, "bob", "silences")
+        text = text.format(id=listed.partition("unsilence ")[2].split()[0].strip(".`"))
+    answers = {user: await find_answer(slack, user, text) for user in ("dave", "carol", "bob")}
+    refusals = ("guest", "access policy", "approver")
+    admitted = {user for user, answer in answers.items() if not any(word in answer for word in refusals)}
+    expected = {Access.GUEST: {"dave", "carol", "bob"}, Access.MEMBER: {"carol", "bob"}}.get(spec.access, {"bob"})
+    assert admitted == expected, answers
