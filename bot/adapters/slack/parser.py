@@ -187,6 +187,12 @@ def _check_is_diagnosis(sentence: Sentence) -> None:
     if first is not None and first.kind is Kind.WORD and first.word in _VERBS and first.imperative and not is_asked:
         said = f'I cannot "{first.text}" that. To choose from the changes that I can make, use propose.'
         raise Misread(said, ("propose",), [*offers, f"propose {','.join(hosts)}".strip()])
+    if (
+        sentence.names.thread.target
+        and not sentence.has("check|look")
+        and all(one.is_filler for one in sentence.tokens)
+    ):
+        raise Misread("That is not a command.", (), ())  # "thanks" must not start a diagnosis
     unknown = sentence.find(Kind.UNKNOWN)
     is_about_host = hosts or sentence.find(Kind.ALL) or any(is_topic(one, sentence) for one in sentence.tokens)
     if not unknown or is_asked or (is_about_host and (sentence.is_question or unknown[0] is not first)):

@@ -77,6 +77,8 @@ class TargetSyntax:
         elif words[1:] and not names.find_target(words[0]) and self._is_extra(words[0], names):
             extra = clean_word(words.pop(0))
         target = self._read_target(words, names)
+        if self.single_host and "," in target:
+            raise _unexpected(target.partition(",")[2])
         if self.required and not target:
             raise UsageError(f'"{word}" needs a target')
         if word is CommandWord.SYSCTL and "=" in extra:

@@ -8,6 +8,8 @@ from bot.core.errors import RequestError
 from bot.core.text import sanitize_text
 
 _FILTERS = {"by": "by", "person": "by", "since": "since", "last": "since", "until": "until", "format": "format"}
+_RELATIVE_TIMES = frozenset({"a", "an", "day", "hour", "last", "night", "the", "this", "week", "yesterday"})
+"""They are read as part of a sentence."""
 _TIME_OF_DAY_OR_UNIT = re.compile(r"\d\d?:\d\d|(?:min(?:ute)?|hour|day|week)s?", re.IGNORECASE)
 
 
@@ -35,7 +37,7 @@ def read_audit_filters(words: Sequence[str], names: TypedNames, usage: str) -> t
         else:
             timed = word[0].isdigit() or word.lower() == "today"
             last = label or ("format" if word.lower() == "csv" else "since" if timed else "by")
-            is_prose = last != "by" and not timed and word.lower() != "csv" and names.is_keyword(word)
+            is_prose = last != "by" and not timed and word.lower() in _RELATIVE_TIMES
             if last in found or is_prose or (last == "format" and word.lower() != "csv"):
                 raise RequestError(f'unexpected "{sanitize_text(word, 60)}": {usage}')
             found[last], label = word.removeprefix("@"), ""

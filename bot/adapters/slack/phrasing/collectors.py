@@ -188,7 +188,8 @@ def collect_audit_filters(sentence: Sentence) -> list[str]:
         person = "me"
     if person:
         words += ["by", person]
-    for token in sentence.find(Kind.DURATION, Kind.TIME):
+    times = sentence.find(Kind.DURATION, Kind.TIME)
+    for token in times or [one for one in sentence.tokens if one.previous in ("since", "until")]:
         words += ["until" if token.previous in ("until", "before", "to") else "since", token.value]
     return [*words, "csv"] if sentence.has("csv|export|download") else words
 

@@ -97,7 +97,7 @@ def score_pattern(pattern: str, sentence: Sentence, *, is_order: bool = False) -
         if not found:
             return 0
         used.append(max(found, key=lambda token: token.leads))
-    if is_order and used[0].leads:
+    if is_order and used[0].leads and len(used[0].keywords) == 1:  # not a typo with several corrections
         return len(used) + COMMAND_BONUS
     first = next((token for token in sentence.tokens if token.leads), None)
     return len(used) + (FIRST_WORD_BONUS if any(token is first for token in used) else 0)

@@ -148,7 +148,7 @@ def read_sentence(text: str, names: TypedNames, verbs: Collection[str], reason: 
 
 
 def _split_clauses(text: str, names: TypedNames) -> Iterator[list[str]]:
-    text = re.sub(r"\s*=\s*", "=", re.sub(r"\s*(?:->|→|=>)\s*", " to ", text))
+    text = re.sub(r"\s+=\s+", "=", re.sub(r"\s*(?:->|→|=>)\s*", " to ", text))
     for pattern, span in _SPANS:
         text = pattern.sub(span, text)
     text = _COUNTED_SPAN.sub(lambda span: _write_span(span, names), text)
