@@ -25,6 +25,17 @@ from bot.core.errors import NetdiagError, RequestError
 
 config_folder: ContextVar[Path | None] = ContextVar("config_folder", default=None)
 
+HELP_OPTIONS = ["-h", "--help"]
+SLACK_WORDS = {
+    "diagnose": ("run",),
+    "hosts": ("inventory", "list"),
+    "rollback": ("revert",),
+    "status": ("doctor",),
+    "undo": ("revert",),
+    "unsilence": ("silence", "end"),
+}
+"""The words of the Slack commands, and the commands that they stand for."""
+
 
 class _Commands(TyperGroup):
     """The root command. Adds `--config` to every command that takes an inventory.
@@ -40,7 +51,7 @@ class _Commands(TyperGroup):
                 command.params.append(_make_config_option())
             _describe_arguments(command)
         for command in (*self.commands.values(), *_list_commands(self)):
-            _name_values(command.get_params(typer.Context(command)))
+            _name_values(command.get_params(typer.Context(command, help_option_names=HELP_OPTIONS)))
 
     def get_params(self, ctx: Any) -> Any:
         """Typer adds the completion options after the constructor has run."""
@@ -48,6 +59,7 @@ class _Commands(TyperGroup):
 
     def resolve_command(self, context: Any, words: list[str]) -> Any:
         """Suggest `run` for a word that is not a command or a misspelling of one: it is probably a host."""
+        words = [*SLACK_WORDS.get(words[0], words[:1]), *words[1:]]
         if words[0] not in self.commands and not context.resilient_parsing and not words[0].startswith("-"):
             close = get_close_matches(words[0], self.commands, n=1, cutoff=0.75)
             meant, run = shlex.join([*close, *words[1:]]), shlex.join(["run", *words])
@@ -111,7 +123,12 @@ cli = typer.Typer(
     rich_markup_mode="rich",
     pretty_exceptions_enable=False,
     help="Diagnose network problems on Linux hosts over SSH. "
-    "netdiag finds the cause, proposes a fix, applies it once it is approved, and verifies that it worked.",
+    "netdiag finds the cause, proposes a fix, applies it once it is approved, and verifies that it worked."
+    "\n\nStart here:"
+    "\n\nnetdiag diagnose localhost: diagnose this machine (read-only)"
+    "\n\nnetdiag init: set up your hosts, approvers and Slack channel"
+    "\n\nThe words from Slack work too: diagnose (run), rollback (revert), hosts (inventory list), status (doctor).",
+    context_settings={"help_option_names": HELP_OPTIONS},
     epilog="Try it without Slack or a fleet: netdiag demo",
 )
 

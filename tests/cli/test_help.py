@@ -77,3 +77,11 @@ def test_an_unknown_command_gets_a_suggestion(netdiag: Netdiag, typed: str, sugg
 def test_a_command_whose_module_moved_starts_in_a_new_process(command: str) -> None:
     ran = subprocess.run([sys.executable, "-m", "bot", command, "--help"], capture_output=True, text=True, check=False)
     assert ran.returncode == 0, ran.stderr
+
+
+@pytest.mark.parametrize(
+    ("word", "command"),
+    [("diagnose", "run"), ("rollback", "revert"), ("hosts", "inventory list"), ("status", "doctor")],
+)
+def test_a_word_from_slack_runs_its_command_and_h_shows_the_help(netdiag: Netdiag, word: str, command: str) -> None:
+    assert f"netdiag {command} [OPTIONS]" in netdiag(word, "-h").stdout
