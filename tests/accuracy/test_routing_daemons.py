@@ -41,7 +41,7 @@ hosts:
     nics:
       eth0: {network: transit, addresses: [10.0.12.2/24]}
       eth1: {network: dc, addresses: [10.2.0.1/24]}
-    setup: install -d -o frr -g frr /run/frr; ip route add 10.9.0.0/24 via 10.0.12.1
+    setup: install -d -o frr -g frr /run/frr
     daemons:
       web: {command: busybox httpd -f -h /srv/www}
       zebra: {command: /usr/lib/frr/zebra -P 0 -f /dev/null}
@@ -135,11 +135,11 @@ BGP_FAULTS = {
     ),
     "BIRD rejects the prefix": edit_bird("import all", "import none", "gw-2 announces 10.2.0.0/24, but bird is not"),
     "BIRD keeps the route from the kernel": edit_bird("RTS_BGP", "RTS_RIP", "is not installing it in the kernel"),
-    "BIRD does not announce a prefix to a router that also has static routes": edit_bird(
+    "BIRD does not announce the prefix": edit_bird(
         "export all", "export none", "gw-1 is not announcing 10.1.0.0/24, and there is no static route for it"
     )._replace(cause="path-routing-session", reported_at="gw-2"),
-    "FRR does not announce the prefix": edit_frr(
-        "no network 10.2.0.0/24", "network 10.2.0.0/24", "gw-2 is not announcing 10.2.0.0/24 to gw-1, although"
+    "FRR does not announce the prefix": at_either_end(
+        edit_frr("no network 10.2.0.0/24", "network 10.2.0.0/24", "gw-2 is not announcing 10.2.0.0/24, and there is no")
     ),
 }
 # OSPF is slow to converge, so each fault directly replaces the previous one. None of the later ones needs an adjacency.

@@ -12,7 +12,6 @@ from bot.probes.flow_route import Defect
 from bot.probes.flow_routing import FlowRoutingFacts, RoutingSession
 
 DAEMON_PROTOCOLS = ("bird", "bgp", "ospf", "isis", "rip", "zebra")
-STATIC_PROTOCOLS = ("", "static")
 
 
 @dataclass(frozen=True)
@@ -52,10 +51,6 @@ class Router:
     @property
     def has_learned_routes(self) -> bool:
         return any(route.protocol in DAEMON_PROTOCOLS for route in self.layout.configs[self.namespace].routes)
-
-    def has_static_route_through(self, other: "Router") -> bool:
-        routes = self.layout.configs[self.namespace].routes
-        return any(one.protocol in STATIC_PROTOCOLS and other.addresses.intersection(one.gateways) for one in routes)
 
     @property
     def prefix(self) -> str:

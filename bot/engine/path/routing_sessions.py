@@ -62,15 +62,10 @@ def _compare_bgp(router: Router, supplier: Router) -> Iterator[Located]:
         if reverse and reverse.announced:
             rejection = f"{supplier.name} announces {supplier.prefix}, but {session.daemon} is not importing it"
             yield router.blame(session.daemon, f"has no route to {router.target}: {rejection}")
-        elif reverse and supplier.prefix and router.has_static_route_through(supplier):
-            # This route may have been a static one too.
+        elif reverse and supplier.prefix:
+            # The route may have been a static one, so the missing announcement does not prove the neighbor wrong.
             unannounced = f"{supplier.name} is not announcing {supplier.prefix}, and there is no static route for it"
             yield router.report_session(session.daemon, supplier.name, f"the BGP session is up, but {unannounced}")
-        elif reverse and supplier.prefix:
-            contradiction = f"although it has that route and the BGP session of {reverse.daemon} is up"
-            yield supplier.blame(
-                reverse.daemon, f"is not announcing {supplier.prefix} to {router.name}, {contradiction}"
-            )
     elif known := session or reverse:
         yield from _blame_either(router, supplier, _check_bgp_end(router, supplier), _check_bgp_end(supplier, router))
         views = f"{_describe_bgp_end(router, supplier)}; {_describe_bgp_end(supplier, router)}"
