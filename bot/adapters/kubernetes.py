@@ -28,7 +28,7 @@ class KubernetesClient:
         try:
             library = await asyncio.to_thread(import_module, "kubernetes_asyncio")  # importing takes most of a second
         except ImportError:
-            return Unknown("the Kubernetes client is not installed; in netdiag's checkout, pip install '.[kubernetes]'")
+            return Unknown("the Kubernetes client is not installed; see `netdiag manual kubernetes`")
         try:
             async with (
                 asyncio.timeout(self.seconds),
@@ -46,16 +46,24 @@ class KubernetesClient:
         if not cluster.kubeconfig:
             library.config.load_incluster_config(client_configuration=settings)
             return settings
-        file = library.config.kube_config.KubeConfigMerger(cluster.kubeconfig).config
+        kube_config = library.config.kube_config
+        file = kube_config.KubeConfigMerger(cluster.kubeconfig).config
         if file is None:
             raise ConfigError(f"{cluster.kubeconfig} is missing or empty")
-        logins = (user["user"] for user in file.value.get("users") or ())
-        if not self.runs_commands and any("exec" in login or "auth-provider" in login for login in logins):
+        loader = kube_config.KubeConfigLoader(file, cluster.context or None, config_base_path=None)
+        if not self.runs_commands and _runs_login_program(file, loader.current_context):
             raise ConfigError(f"the bot does not run the login program that {cluster.kubeconfig} names; use a token")
-        await library.config.load_kube_config(
-            cluster.kubeconfig, cluster.context or None, settings, persist_config=False
-        )
+        await loader.load_and_set(settings)
+        # kubectl ignores the line break at the end of a `tokenFile`, but the library would send it in the header.
+        settings.api_key = {name: token.strip() for name, token in settings.api_key.items()}
         return settings
+
+
+def _runs_login_program(file: Any, context: Any) -> bool:
+    """Whether the selected context's user logs in through a program. The file's other users are never loaded."""
+    name = context["context"].get("user")
+    logins = (user["user"] for user in file.value["users"] if user["name"] == name)
+    return any("exec" in login or "auth-provider" in login for login in logins)
 
 
 async def _read_pages(api: Any, path: str) -> Sequence[Mapping[str, Any]] | Unknown:

@@ -178,6 +178,8 @@ async def served(tmp_path: Path) -> AsyncIterator[Cluster]:
     async def answer(request: web.Request) -> web.Response:
         if request.path == "/slow":
             await asyncio.sleep(1)
+        if request.headers["Authorization"] != "Bearer t":
+            return web.Response(status=401)
         page = int(request.query.get("continue", 0))
         body = {"items": [{"page": page}], "metadata": {"continue": str(page + 1)} if page < 2 else {}}
         return web.json_response(body, status=403 if request.path == "/denied" else 200)
@@ -208,6 +210,24 @@ async def test_bot_runs_no_program_that_a_kubeconfig_names(served: Cluster) -> N
     file = Path(served.kubeconfig)
     file.write_text(file.read_text().replace('"token": "t"', '"exec": {"command": "true"}'))  # noqa: ASYNC240
     assert "does not run the login program" in (await KubernetesClient(False).list_objects(served, "/list")).reason
+
+
+def replace_users(cluster: Cluster, **logins: dict[str, Any]) -> None:
+    file = Path(cluster.kubeconfig)
+    users = [{"name": name, "user": login} for name, login in logins.items()]
+    file.write_text(json.dumps(json.loads(file.read_text()) | {"users": users}))
+
+
+async def test_login_program_of_an_unused_user_is_ignored(served: Cluster) -> None:
+    replace_users(served, other={"exec": {"command": "false"}}, u={"token": "t"})
+    assert len(await KubernetesClient(False).list_objects(served, "/list")) == 3
+
+
+@pytest.mark.parametrize("content", [b"t", b"t\n", b"t\r\n", b"t \n\n"])
+async def test_token_file_may_end_in_a_line_break(served: Cluster, tmp_path: Path, content: bytes) -> None:
+    (tmp_path / "token").write_bytes(content)
+    replace_users(served, u={"tokenFile": "token"})
+    assert len(await KubernetesClient(False).list_objects(served, "/list")) == 3
 
 
 def test_retransmissions_of_a_client_pod_are_symptoms_of_the_overflow() -> None:
