@@ -5,7 +5,7 @@ read from the server's configuration.
 """
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
@@ -67,6 +67,8 @@ class _Software:
     """A pattern for the start of a section. Each file starts one, too."""
     listens_again: bool = False
     """Whether it calls listen() on a socket that it inherits from systemd."""
+    has_defaults: bool = False
+    """Whether its sections inherit statements from `defaults` sections, as in HAProxy."""
 
 
 _SOFTWARE = (
@@ -83,7 +85,8 @@ _SOFTWARE = (
         "backlog in its frontend",
         backlogs=(r"bind .* backlog +(\d+)", r"backlog +(\d+)", r"bind .* maxconn +(\d+)", r"maxconn +(\d+)"),
         listen=r"bind +(\S+)",
-        section="frontend|listen|backend|defaults|global",
+        section="frontend|listen|backend|defaults|global|peers|log-forward|ring",
+        has_defaults=True,
     ),
     # The default of php-fpm depends on its version.
     _Software("php-fpm.*", "listen.backlog", None, (r"listen\.backlog *= *(-?\d+)",), r"listen *= *(\S+)", r"\["),
@@ -114,6 +117,8 @@ ServerConfigs = Mapping[int, Sequence[Statement]]
 _NOT_READ_LINE = -1
 """The line number of a statement that says why the configuration was not read."""
 _INCOMPLETE = "configuration files were not all read: one needs privileges, or there are too many"
+_UNKNOWN_VALUE = "unknown"
+"""Stands for a backlog that is set by a variable, an expression or a condition."""
 _CONFIG_LINE = re.compile(r"^(?:server (\d{1,10})|config (.*?):(\d{1,9}):(.*))(?:\n|\Z)", re.MULTILINE)
 
 
@@ -194,7 +199,11 @@ def _find_backlog(software: _Software, statements: Sequence[Statement], local: s
     relevant = list(statements)
     if software.listen:
         sections = _split_sections(software, statements)
+        if software.has_defaults:
+            sections = _inherit_defaults(sections)
         relevant = [one for section in sections if _listens_at(software, section, local) for one in section]
+    if any(statement.text == _UNKNOWN_VALUE for statement in relevant):
+        return None, ""
     for pattern in software.backlogs:
         for statement in reversed(relevant):  # a later statement overrides an earlier one
             if found := re.match(pattern, statement.text):
@@ -212,6 +221,24 @@ def _split_sections(software: _Software, statements: Sequence[Statement]) -> Ite
             section = []
         section.append(statement)
     yield section
+
+
+def _inherit_defaults(sections: Iterable[Sequence[Statement]]) -> Iterator[Sequence[Statement]]:
+    """Put before each section the statements that it inherits: from the `defaults` that it names, or the last one."""
+    named: dict[str, Sequence[Statement]] = {}
+    latest: Sequence[Statement] = ()
+    for section in filter(None, sections):
+        kind, *words = section[0].text.split()
+        inherited: Sequence[Statement] = ()
+        if words[-2:-1] == ["from"]:
+            inherited = named.get(words[-1], [Statement("", 0, _UNKNOWN_VALUE)])
+        elif kind in ("frontend", "listen"):
+            inherited = latest
+        combined = [*inherited, *section]
+        if kind == "defaults":
+            latest = combined
+            named.update(dict.fromkeys(words[:1], combined))
+        yield combined
 
 
 def _listens_at(software: _Software, section: Sequence[Statement], local: str) -> bool:

@@ -5,11 +5,19 @@
 function matched(text, pattern) { return match(text, pattern) ? substr(text, RSTART, RLENGTH) : "" }
 function reduce(text,   head) {
   if (text ~ /^\[/) return "["
-  if (text ~ /^(frontend|backend|defaults|global)( |$)/) return matched(text, "^[a-z]+")
-  if ((head = matched(text, "^(tcp-backlog|listen[.]backlog|backlog|maxconn)[ =]+-?[0-9]+")) != "") return head
+  if (text ~ /^(backend|global|peers|log-forward|ring)( |$)/) return matched(text, "^[a-z-]+")
+  # HAProxy's sections inherit from the last `defaults`, or from the one that they name.
+  if (text ~ /^defaults( |$)/) return matched(text, "^defaults( +[^ ]+)?") matched(text, " from +[^ ]+")
+  if (text ~ /^frontend( |$)/) return "frontend" matched(text, " from +[^ ]+")
+  if (text ~ /^[.]if /) return "unknown"
+  if (text ~ /^(tcp-backlog|listen[.]backlog|backlog|maxconn)[ =]/) {
+    if (text ~ /^[^ =]+[ =]+-?[0-9]+( +[a-z][a-z0-9_]*(=[^ ]*)?)*$/) return matched(text, "^[^ =]+[ =]+-?[0-9]+")
+    return "unknown" # a variable or an expression
+  }
   head = matched(text, "^(listen|bind|port|unixsocket)[ =]+[^ ]+")
   if (head == "") return substr(matched(text, " backlog=-?[0-9]+"), 2) # nginx's directive may continue on this line
-  return substr(head, 1, 200) matched(text, " backlog[ =]+-?[0-9]+") matched(text, " maxconn +[0-9]+")
+  return substr(head, 1, 200) matched(text, " backlog[ =]+-?[0-9]+") matched(text, " maxconn +[0-9]+") \
+    matched(text, " from +[^ ]+")
 }
 FNR == 1 { file = FILENAME; gsub(/[\001-\037\177:]/, "?", file) } # a colon ends the name in the output
 /^[ \t]*;/ { next }

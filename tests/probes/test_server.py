@@ -29,6 +29,12 @@ HAPROXY = {
     "main.conf": "global\n maxconn 50\nfrontend a\n bind :80,:81\n maxconn 300\n"
     "frontend b\n maxconn 9\n bind *:82\n backlog 700\nlisten c\n bind :83\n"
 }
+# The expected values are those that HAProxy 2.6 passes to listen().
+HAPROXY_DEFAULTS = {
+    "main.conf": "defaults busy\n backlog 1000\ndefaults small from busy\n maxconn 70\nfrontend a\n bind :80\n maxconn 200\n"
+    "defaults\n maxconn 300\nfrontend b\n bind :81\nlisten c from busy\n bind :82\nlisten d\n bind :83\n backlog 40\n"
+    'frontend e\n bind :84\n backlog "${QUEUE}"\nlog-forward f\n bind :85\n'
+}
 FPM = {
     "main.conf": "[a]\nlisten = 127.0.0.1:9000\n;listen.backlog = 511\n[b]\nlisten = 9001\nlisten.backlog = 16 ; x\n"
 }
@@ -48,10 +54,18 @@ TOO_MANY = {"main.conf": "listen 80;\n" * MAX_STATEMENTS + "listen 80 backlog=90
         ("haproxy", "-f", HAPROXY, "0.0.0.0:81", 300, "main.conf:5"),
         ("haproxy", "-f", HAPROXY, "0.0.0.0:82", 700, "main.conf:9"),
         ("haproxy", "-f", HAPROXY, "0.0.0.0:83", None, ""),
+        ("haproxy", "-f", HAPROXY_DEFAULTS, "0.0.0.0:80", 1000, "main.conf:2"),
+        ("haproxy", "-f", HAPROXY_DEFAULTS, "0.0.0.0:81", 300, "main.conf:9"),
+        ("haproxy", "-f", HAPROXY_DEFAULTS, "0.0.0.0:82", 1000, "main.conf:2"),
+        ("haproxy", "-f", HAPROXY_DEFAULTS, "0.0.0.0:83", 40, "main.conf:16"),
+        ("haproxy", "-f", HAPROXY_DEFAULTS, "0.0.0.0:84", None, ""),
+        ("haproxy", "-f", HAPROXY_DEFAULTS, "0.0.0.0:85", None, ""),
         ("php-fpm8.2", "process", FPM, "127.0.0.1:9000", None, ""),
         ("php-fpm8.2", "process", FPM, "*:9001", 16, "main.conf:6"),
         ("gunicorn", "--config", {"main.conf": "backlog = 64\n"}, "0.0.0.0:80", 64, "main.conf:1"),
         ("gunicorn", "--config", {"main.conf": "workers = 2\n"}, "0.0.0.0:80", 2048, "its default"),
+        ("gunicorn", "--config", {"main.conf": "backlog = 2 * 1024\n"}, "0.0.0.0:80", None, ""),
+        ("gunicorn", "--config", {"main.conf": "backlog = int(os.environ['QUEUE'])\n"}, "0.0.0.0:80", None, ""),
         ("python3", "--backlog=77", {}, "0.0.0.0:80", 77, "its command line"),
         ("python3", "-c", NGINX, "0.0.0.0:80", None, ""),
     ],
