@@ -499,3 +499,17 @@ def test_a_lenient_look_leaves_out_the_wrong_host_alone_and_says_why(
     if gone:
         with pytest.raises(RequestError, match=f"{gone} was skipped: "):
             select_hosts(found, gone)
+
+
+def test_relative_ssh_config_is_found_from_another_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    inventory = tmp_path / "project" / "inventory"
+    inventory.mkdir(parents=True)
+    (inventory / "hosts.ini").write_text("web ansible_ssh_common_args='-F ./ssh.cfg'\n")
+    monkeypatch.chdir(tmp_path)
+    (note,) = load_inventory(inventory).notes
+    assert "the SSH configuration ./ssh.cfg (-F) is not in" in note
+
+    (inventory.parent / "ssh.cfg").write_text("User deploy\n")
+    loaded = load_inventory(inventory)
+    assert loaded.hosts["web"].ssh_args == f"-F {inventory.parent}/ssh.cfg"
+    assert not loaded.notes

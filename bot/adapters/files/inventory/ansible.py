@@ -16,6 +16,7 @@ from bot.adapters.files.inventory.ansible_data import read_groups
 from bot.adapters.files.inventory.ansible_files import VariableFiles
 from bot.adapters.files.inventory.ansible_groups import ALL, UNGROUPED, AnsibleTree, InventoryTooLarge, check_size
 from bot.adapters.files.inventory.ansible_ini import read_ini_groups
+from bot.adapters.files.inventory.ansible_paths import ProjectPaths
 from bot.adapters.files.inventory.ansible_scope import AnsibleScope
 from bot.adapters.files.inventory.ansible_vars import (
     CONNECTION,
@@ -162,11 +163,12 @@ def _add_hosts(draft: InventoryDraft, scope: AnsibleScope, sources: Sequence[Pat
             settings.convert(host, values)
     _name_jumps(settings.given)
     titles = _make_names(draft, tree.hosts, "host")
+    paths = ProjectPaths(scope.config.folder, draft.notes.append)
     for host, title in titles.items():
         given, place = settings.given[host], tree.places[host]
         if title != host:
             given.setdefault("address", GivenValue(host, place))
-        _find_key(given, scope.config)
+        paths.resolve(given)
         draft.hosts[title] = HostDraft(place, given, foreign=True)
         if host in settings.faults:
             draft.leave_out(title, *settings.faults[host])
@@ -251,13 +253,3 @@ def _make_names(draft: InventoryDraft, names: Iterable[str], kind: str) -> dict[
 def _number_names(base: str) -> Iterator[str]:
     yield base
     yield from (f"{base}_{number}" for number in count(2))
-
-
-def _find_key(settings: dict[str, GivenValue], config: AnsibleConfig) -> None:
-    """Resolve a relative key path as Ansible does, against the directory that it runs in."""
-    key = settings.get("key")
-    if key is not None and isinstance(key.value, str) and not key.value.startswith(("/", "~")):
-        for folder in (config.folder, Path.cwd()):
-            if (folder / key.value).is_file():
-                settings["key"] = GivenValue(str(folder / key.value), key.place)
-                return

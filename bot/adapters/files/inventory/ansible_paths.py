@@ -1,0 +1,52 @@
+"""Resolves the relative paths in a host's connection settings against the directory that Ansible is run in."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from bot.adapters.files.inventory.ansible_vars import write_arguments
+from bot.adapters.files.inventory.draft import GivenValue
+from bot.core.hosts.ssh_arguments import parse_ssh_arguments
+
+
+@dataclass(slots=True)
+class ProjectPaths:
+    """Finds the files of an Ansible project, since netdiag usually runs in another directory than Ansible does."""
+
+    project: Path
+    add_note: Callable[[str], None]
+    _reported: set[str] = field(default_factory=set)
+
+    def resolve(self, settings: dict[str, GivenValue]) -> None:
+        """Make the paths of the key and of `ssh -F` absolute, where the file exists."""
+        key = settings.get("key")
+        if key is not None and _is_relative(key.value) and (file := self._find(key.value)):
+            settings["key"] = GivenValue(str(file), key.place)
+        if "ssh_args" in settings:
+            settings["ssh_args"] = self._resolve_ssh_config(settings["ssh_args"])
+
+    def _resolve_ssh_config(self, given: GivenValue) -> GivenValue:
+        try:
+            arguments = parse_ssh_arguments(str(given.value))
+        except ValueError:
+            return given  # reported when the settings are validated
+        name = arguments.config
+        if name is None or name == "none" or not _is_relative(name):
+            return given
+        if file := self._find(name):
+            return GivenValue(write_arguments(arguments.options, str(file)), given.place)
+        if name not in self._reported:  # a whole group usually shares it
+            self._reported.add(name)
+            self.add_note(
+                f"{given.place}: the SSH configuration {name} (-F) is not in {self.project}, so it is ignored"
+            )
+        return given
+
+    def _find(self, name: str) -> Path | None:
+        # Without an ansible.cfg, `project` is the inventory's directory, and Ansible is usually run one level above it.
+        files = (directory / name for directory in (self.project, Path.cwd(), self.project.parent))
+        return next((file for file in files if file.is_file()), None)
+
+
+def _is_relative(path: object) -> bool:
+    return isinstance(path, str) and not path.startswith(("/", "~"))
