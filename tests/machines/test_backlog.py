@@ -58,7 +58,6 @@ class Server:
     queue: str = "-t sport = :8080"
     rate: int = 150
     client: dict[str, str] = field(default_factory=dict)
-    somaxconn: int = 128
 
 
 SERVERS = {
@@ -81,10 +80,7 @@ SERVERS = {
         "postgresql@$(ls /etc/postgresql)-main.service",
         "postgres",
         range(200, 245),
-        # It forks for each connection, so on a busy computer it may not empty its queue between two stalls. Its
-        # backlog of 200 therefore has to hold the connections of two stalls.
-        rate=45,
-        somaxconn=64,
+        rate=80,
         # A startup packet for protocol 0.0: the server answers with an error that names the protocol.
         client={"send": "\0\0\0\x08\0\0\0\0", "expect": "protocol"},
     ),
@@ -114,14 +110,13 @@ SERVERS = {
 
 
 def start_stalling(machine: Machine, server: Server) -> str:
-    """Start the server with a low somaxconn, and return the name of its unit."""
+    """Start the server with somaxconn at 128, and return the name of its unit."""
     machine.write("/srv/app.py", APP)
     machine.write("/srv/activated.py", ACTIVATED)
     machine.write("/srv/stall.sh", STALL)
     machine.sh(server.set_up)
     unit = machine.sh(f"echo {server.unit}")
-    machine.sh(f"sysctl -w net.core.somaxconn={server.somaxconn}")
-    machine.sh(f"systemctl daemon-reload; systemctl start {server.start or unit}")
+    machine.sh(f"sysctl -w net.core.somaxconn=128; systemctl daemon-reload; systemctl start {server.start or unit}")
     machine.wait_until(f"ss -Hln {server.queue} | grep -q LISTEN")
     machine.sh(f"sleep 1; systemd-run --unit=stall --setenv=UNIT={unit} sh /srv/stall.sh")
     return unit
