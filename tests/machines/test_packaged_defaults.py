@@ -88,6 +88,9 @@ def test_a_stale_real_server_beside_keepaliveds_own_is_removed(controller: Machi
     netdiag = Netdiag(controller)
     netdiag.add(director)
     configured = director.sh("ipvsadm -Sn")
+    # Without the expected table, a dead real server is reported as not answering, since it may be meant to be there.
+    expected = f'expect: {{ipvs: {{"{VIP}:80/tcp": ["{director.address}:80"]}}}}'
+    controller.sh(f"cat >>{netdiag.directory}/inventory/hosts.yaml", stdin=expected + "\n")
     director.sh(f"ipvsadm -a -t {VIP}:80 -r {GONE}:8000 -m")
     with clients(director, 80, address=VIP, rate=2, timeout=4, at_most=1500) as load:
         assert load.measure(6).failed

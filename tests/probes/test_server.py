@@ -31,7 +31,8 @@ HAPROXY = {
 }
 # The expected values are those that HAProxy 2.6 passes to listen().
 HAPROXY_DEFAULTS = {
-    "main.conf": "defaults busy\n backlog 1000\ndefaults small from busy\n maxconn 70\nfrontend a\n bind :80\n maxconn 200\n"
+    "main.conf": "defaults busy\n backlog 1000\ndefaults small from busy\n maxconn 70\n"
+    "frontend a\n bind :80\n maxconn 200\n"
     "defaults\n maxconn 300\nfrontend b\n bind :81\nlisten c from busy\n bind :82\nlisten d\n bind :83\n backlog 40\n"
     'frontend e\n bind :84\n backlog "${QUEUE}"\nlog-forward f\n bind :85\n'
 }

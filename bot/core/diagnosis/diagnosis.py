@@ -413,12 +413,16 @@ def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]
 
 
 def _link_same_impact(roots: Sequence[Finding]) -> dict[str, str]:
-    """Fold findings with the same impact in the same place under the worst of them, because they are one fault."""
-    first: dict[tuple[str, str, bool], str] = {}
+    """Fold findings with the same impact, place and fix under the worst of them, because they are one fault.
+
+    The impact alone is not enough: two separate causes can make the same destination unreachable.
+    """
+    first: dict[tuple[object, ...], str] = {}
     links = {}
     for finding in sorted(roots, key=lambda root: SEVERITY_RANK[root.severity]):
-        if finding.scope:
-            fault = (finding.harm, repr(sorted(finding.scope.items())), finding.period is None)
+        if finding.scope and finding.offers:
+            fixes = repr([(offer.action, offer.params) for offer in finding.offers])
+            fault = (finding.harm, repr(sorted(finding.scope.items())), fixes, finding.period is None)
             if first.setdefault(fault, finding.fingerprint) != finding.fingerprint:
                 links[finding.fingerprint] = first[fault]
     return links

@@ -12,4 +12,5 @@ expect:
     - id: close-wait-leak
       offers: [{action: service.restart, with: {unit: api.service}}]
     - id: tcp-socket-leak
+      explained_by: close-wait-leak
       offers: [{action: service.restart, with: {unit: api.service}}]
