@@ -1,12 +1,12 @@
 # Runs a command under a time limit, with the same outcome for each implementation of timeout(1).
 
-case $(timeout --version 2>/dev/null </dev/null) in *uutils*) UUTILS=yes ;; *) UUTILS= ;; esac
 NEW_SESSION=
 
 # exec_with_limit SECONDS ARGV...: replace this subshell. At the limit, the command's process group is killed and the
 # status is 137. With NEW_SESSION=setsid, the command gets a session of its own.
 exec_with_limit() {
-  [ -n "$UUTILS" ] || exec $NEW_SESSION timeout -s KILL "$@"
+  # This is checked on each call, because a rollback must be able to load this file while the process table is full.
+  case $(timeout --version 2>/dev/null </dev/null) in *uutils*) ;; *) exec $NEW_SESSION timeout -s KILL "$@" ;; esac
   # The timeout of uutils sends KILL only to its child, and then exits with 124. The outer one only creates the group.
   # shellcheck disable=SC2016 # this is code for another shell
   exec $NEW_SESSION timeout 0 sh -c '
