@@ -1,6 +1,7 @@
 """Every entry of the command table: its help, its phrasings, and its access level in the whole bot."""
 
 import asyncio
+import re
 import shutil
 from collections.abc import AsyncIterator
 from pathlib import Path
@@ -82,7 +83,7 @@ async def test_a_command_admits_exactly_the_users_of_its_access_level(slack: Loc
     if "{id}" in text:
         await find_answer(slack, "bob", "silence lb-1 for 1h because test")
         listed = await find_answer(slack, "bob", "silences")
-        text = text.format(id=listed.partition("unsilence ")[2].split()[0].strip(".`"))
+        text = text.format(id=re.findall(r"\bs[0-9a-f]{6}\b", listed)[0])
     answers = {user: await find_answer(slack, user, text) for user in ("dave", "carol", "bob")}
     refusals = ("guest", "access policy", "approver")
     admitted = {user for user, answer in answers.items() if not any(word in answer for word in refusals)}

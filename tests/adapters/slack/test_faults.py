@@ -258,7 +258,7 @@ async def test_a_form_whose_trigger_expired_says_what_to_type_instead_and_breaks
     bot.slack.faults.arm("error", "views.open", error="expired_trigger_id")
     await bot.slack.command("alice", "#netops", "/netdiag")
     await bot.slack.until(lambda: bot.slack.ephemerals("alice"))
-    assert "/netdiag TARGET [playbook ...]" in read(bot.slack.ephemerals("alice")[-1])
+    assert "/netdiag diagnose TARGET" in read(bot.slack.ephemerals("alice")[-1])
     await asked(bot)
 
 
