@@ -653,6 +653,7 @@ findings:
     units:
       sent_mbit: {label: Sent, unit: Mbit/s, over: sample_seconds}
       received_mbit: {label: Received, unit: Mbit/s, over: sample_seconds}
+      sample_seconds: {label: Measured over, unit: seconds}
       speed_mbit: {label: Link speed, unit: Mbit/s}
     by_hand:
       - say: Find the connections with the highest delivery_rate
