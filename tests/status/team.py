@@ -208,6 +208,10 @@ class Team:
         found = [one for channel in self.slack.desk.world.messages.values() for one in channel]
         return [one for one in found if one.blocks]
 
+    def channel_messages(self) -> list[StoredMessage]:
+        """The bot's messages without the direct messages, which have copies of the approval cards."""
+        return [one for one in self.messages() if not one.channel.startswith("D")]
+
     async def shown(self, *words: str) -> StoredMessage:
         """Wait for a message with all these words."""
 

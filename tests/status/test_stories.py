@@ -155,7 +155,8 @@ async def test_a_change_on_several_hosts_that_ends_early_says_so_everywhere(
     count = f"{changed} of 3 hosts changed"
 
     def told() -> list[Any]:
-        return [one for one in team.messages() if count in read(one) and cause in read(one).partition("Cause")[2]]
+        posted = team.channel_messages()
+        return [one for one in posted if count in read(one) and cause in read(one).partition("Cause")[2]]
 
     await team.slack.until(lambda: len(told()) == 2)
     assert [team.hosts.value(host) for host in HOSTS].count("new") == changed
@@ -203,7 +204,7 @@ async def test_two_bots_on_one_store_post_each_card_once(tmp_path: Path, store: 
         await settle(team, [])
         await team.approve()
         await settle(team, [])
-        assert sum("change.details" in actions(one) for one in team.messages()) == 9
+        assert sum("change.details" in actions(one) for one in team.channel_messages()) == 9
 
 
 async def test_a_bot_that_starts_while_a_card_is_being_posted_does_not_post_it_again(team: Team, monkeypatch) -> None:

@@ -13,7 +13,7 @@ from bot.core.hosts.cluster import OBJECT_NAME
 from bot.core.hosts.url import is_url
 from bot.core.text import sanitize_text
 
-_SAME_TARGETS = {"everything": "all", "everyone": "all"}
+_SAME_TARGETS = {"all": "all", "everything": "all", "everyone": "all"}
 
 
 ALIKE = 0.75
