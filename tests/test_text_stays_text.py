@@ -314,6 +314,7 @@ COMMANDS: Sequence[tuple[str, Sequence[str], str]] = (
 """Each command, the names that it must show, and its other format."""
 NO_COMMANDS = frozenset({
     "approve", "propose", "revert", "changes settle", "silence end", "expected remove",  # print as `deny` and `add` do
+    "diagnose", "hosts", "rollback",  # the same functions as `run`, `inventory list` and `revert`
     "runbooks",  # needs a host with declarations; it prints `Text` from `sanitize_text`
     "path",  # needs hosts that answer
     "audit export", "gate script",  # print a file, exact when piped: `terminal.print_file`

@@ -144,7 +144,7 @@ async def _check_files(place: Installation) -> AsyncIterator[DoctorFinding]:
         told = (
             f"{format_count(len(inventory.notes), 'note')} about ignored content, starting with: {inventory.notes[0]}"
         )
-        yield DoctorFinding("inventory", "skipped", told, "list them all", "netdiag inventory list")
+        yield DoctorFinding("inventory", "skipped", told, "list them all", "netdiag hosts")
     with suppress(ConfigError):  # the check of the playbooks reports it
         for fault in find_misfits(inventory, place.playbooks.values()):
             yield DoctorFinding("inventory", "fault" if fault.wrong else "skipped", fault.what, fault.remedy)

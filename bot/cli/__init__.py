@@ -27,11 +27,8 @@ config_folder: ContextVar[Path | None] = ContextVar("config_folder", default=Non
 
 HELP_OPTIONS = ["-h", "--help"]
 SLACK_WORDS = {
-    "diagnose": ("run",),
-    "hosts": ("inventory", "list"),
-    "rollback": ("revert",),
     "status": ("doctor",),
-    "undo": ("revert",),
+    "undo": ("rollback",),
     "unsilence": ("silence", "end"),
 }
 """The words of the Slack commands, and the commands that they stand for."""
@@ -58,11 +55,11 @@ class _Commands(TyperGroup):
         return _name_values(super().get_params(ctx))
 
     def resolve_command(self, context: Any, words: list[str]) -> Any:
-        """Suggest `run` for a word that is not a command or a misspelling of one: it is probably a host."""
+        """Suggest `diagnose` for a word that is not a command or a misspelling of one: it is probably a host."""
         words = [*SLACK_WORDS.get(words[0], words[:1]), *words[1:]]
         if words[0] not in self.commands and not context.resilient_parsing and not words[0].startswith("-"):
             close = get_close_matches(words[0], self.commands, n=1, cutoff=0.75)
-            meant, run = shlex.join([*close, *words[1:]]), shlex.join(["run", *words])
+            meant, run = shlex.join([*close, *words[1:]]), shlex.join(["diagnose", *words])
             hint = f"Did you mean: netdiag {meant}" if close else f"To diagnose a host: netdiag {run}"
             raise RequestError(f'no such command "{words[0]}". {hint}')
         return super().resolve_command(context, words)
@@ -127,9 +124,9 @@ cli = typer.Typer(
     "\n\nStart here:"
     "\n\nnetdiag diagnose localhost: diagnose this machine (read-only)"
     "\n\nnetdiag init: set up your hosts, approvers and Slack channel"
-    "\n\nThe words from Slack work too: diagnose (run), rollback (revert), hosts (inventory list), status (doctor).",
+    "\n\nnetdiag demo: try it without Slack or a fleet",
     context_settings={"help_option_names": HELP_OPTIONS},
-    epilog="Try it without Slack or a fleet: netdiag demo",
+    epilog="Aliases: run (diagnose), revert and undo (rollback), inventory list (hosts), status (doctor).",
 )
 
 FOLDERS = ("look", "change", "operate")
@@ -157,10 +154,11 @@ def _root_options(
 def _import_command(words: Sequence[str]) -> None:
     """Import only the module of the given command. Any other first word, such as `--help`, needs all of them."""
     if words and words[0].isidentifier():
+        module = "run" if words[0] == "diagnose" else words[0]
         for folder in FOLDERS:
             # not `find_spec`, which also finds the placeholders that `bot.compat` has for moved modules
-            if Path(__file__).with_name(folder).joinpath(f"{words[0]}.py").is_file():
-                import_module(f"bot.cli.{folder}.{words[0]}")
+            if Path(__file__).with_name(folder).joinpath(f"{module}.py").is_file():
+                import_module(f"bot.cli.{folder}.{module}")
                 return
     import_module("bot.cli.commands")
 

@@ -233,7 +233,7 @@ def lose_key(place: Path) -> None:
 
 
 BROKEN: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple[str, ...]]] = {
-    "nothing runs yet": (lambda _: None, {}, 0, ("- store", phrases.STORE_MISSING, "✔ No faults.")),
+    "nothing runs yet": (lambda _: None, {}, 0, ("- store", phrases.STORE_MISSING, "✔ No problems.")),
     "a bot that nobody looks after": (
         neglect,
         {},
@@ -262,14 +262,14 @@ BROKEN: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple
         1,
         (
             '✖ inventory PLACE/inventory/hosts.yaml:2: unknown key "adress"',
-            "✖ 1 fault: inventory",
+            "✖ 1 problem: inventory",
         ),
     ),
     "an unknown approver": (
         write("policy.yaml", POLICY.replace("[alice]", "[alica]")),
         {},
         1,
-        (explain_unknown_person("alica"), "✖ 1 fault: policy"),
+        (explain_unknown_person("alica"), "✖ 1 problem: policy"),
     ),
     "swapped tokens": (
         lambda _: None,

@@ -23,7 +23,7 @@ def list_commands(group: Any, above: str = "") -> Iterator[tuple[str, Any]]:
     for name, command in group.commands.items():
         if hasattr(command, "commands"):
             yield from list_commands(command, f"{name} ")
-        else:
+        elif not command.hidden:
             yield f"{above}{name}", command
 
 
@@ -67,7 +67,7 @@ def test_every_argument_is_described() -> None:
 
 
 @pytest.mark.parametrize(
-    ("typed", "suggested"), [("node-3 dns", "netdiag run node-3 dns"), ("chnages list", "netdiag changes list")]
+    ("typed", "suggested"), [("node-3 dns", "netdiag diagnose node-3 dns"), ("chnages list", "netdiag changes list")]
 )
 def test_an_unknown_command_gets_a_suggestion(netdiag: Netdiag, typed: str, suggested: str) -> None:
     assert str(netdiag(*typed.split()).exception).endswith(suggested)
@@ -81,7 +81,11 @@ def test_a_command_whose_module_moved_starts_in_a_new_process(command: str) -> N
 
 @pytest.mark.parametrize(
     ("word", "command"),
-    [("diagnose", "run"), ("rollback", "revert"), ("hosts", "inventory list"), ("status", "doctor")],
+    [
+        *((name, name) for name in ("diagnose", "run", "rollback", "revert", "hosts")),
+        ("undo", "rollback"),
+        ("status", "doctor"),
+    ],
 )
 def test_a_word_from_slack_runs_its_command_and_h_shows_the_help(netdiag: Netdiag, word: str, command: str) -> None:
     assert f"netdiag {command} [OPTIONS]" in netdiag(word, "-h").stdout

@@ -49,7 +49,7 @@ def test_a_healthy_host_is_one_short_line_and_what_was_checked_is_told_if_wanted
     made = report(host(healthy=SIXTY), playbooks=TWENTY)
     line, covered, offer = printed(made).splitlines()
     assert covered == "  No problems now; there is no earlier check."
-    assert offer.endswith("netdiag run node-3 --for 2m")
+    assert offer.endswith("netdiag diagnose node-3 --for 2m")
     assert line.split() == ["✔", "ok", "node-3", "60", "checks,", "all", "passed,", "1.9", "s"]
     assert printed(made, whole=True).splitlines()[1].strip().startswith("checked: book-0, book-1")
 
@@ -152,7 +152,7 @@ def test_the_same_cause_on_many_hosts_is_one_line() -> None:
     told = printed(report(*(sick(f"node-{n}") for n in range(14)), dead(), host("well")))
     assert told.splitlines()[0].startswith("16 hosts: 14 critical, 1 unknown, 1 ok")
     assert "✖ 14 hosts (node-0, node-1" in told
-    assert "For details: netdiag run HOST" in told
+    assert "For details: netdiag diagnose HOST" in told
     assert "no route to host" in told
 
 

@@ -16,7 +16,7 @@ PROGRAM = "netdiag"
 PROCESSES = Path("/proc")
 USED = """SELECT EXISTS (SELECT 1 FROM changes) OR EXISTS (SELECT 1 FROM visits)
     OR EXISTS (SELECT 1 FROM fires) OR EXISTS (SELECT 1 FROM silences)"""
-NONE_YET = "It is created by the first `netdiag run` or `netdiag serve`"
+NONE_YET = "It is created by the first `netdiag diagnose` or `netdiag serve`"
 
 
 def has_store(state: Path) -> bool:

@@ -1,9 +1,11 @@
 """`netdiag audit`: lists, exports and verifies the audit log."""
 
 import json
-from collections.abc import Callable, Iterable, Sequence
+from collections import deque
+from collections.abc import AsyncIterator, Callable, Iterable, Sequence
 from contextlib import aclosing
 from dataclasses import asdict, dataclass
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Annotated, Any
 
@@ -30,10 +32,12 @@ from bot.core.audit import (
     tell_entry,
     write_sentence,
 )
+from bot.core.audit.filters import AuditFilter
 from bot.core.change.policy import find_person
 from bot.core.errors import RequestError
 from bot.core.people import name_actor
 from bot.core.text import sanitize_text
+from bot.core.timeline.timeline import parse_moment
 from bot.core.timestamps import format_stamp
 
 audit = typer.Typer(no_args_is_help=True, help="List, export and verify the audit log.")
@@ -88,23 +92,41 @@ class _NewestEntries:
 
 
 def _list_stored(
-    first: int, last: int, change: str, inventory: list[Path] | None, state: Path | None
+    first: int, last: int, wanted: AuditFilter, inventory: list[Path] | None, state: Path | None
 ) -> _NewestEntries:
     """Read only the newest entries and those of their changes, because the whole log can be large."""
     from bot.app import open_audit_log, terminal_actor  # noqa: PLC0415
 
     async def work() -> _NewestEntries:
         async with open_audit_log(command_settings(inventory=inventory, state=state)) as log:
-            rows = _parse_rows(await log.journal.newest_entries(last, first=first, change=change))
+            policy = log.policy.current()
+
+            def name(key: str) -> str:
+                return find_person(policy, key) or name_actor(key)
+
+            if wanted == AuditFilter(change=wanted.change):
+                rows = _parse_rows(await log.journal.newest_entries(last, first=first, change=wanted.change))
+            else:
+                rows = await _search(log.journal.entries(first=first), wanted, name, last)
             named = frozenset[str]().union(*(list_changes(_read_event(body)) for _, body in rows))
             related = _parse_rows(await log.journal.entries_of(named))
             terminal.warn_unlogged(await log.log_read(terminal_actor(), f"audit from {first}"))
-            policy = log.policy.current()
             if log.policy.trouble:
                 terminal.print_error(f"{log.policy.trouble}; users are shown by id")
-            return _NewestEntries(rows, [*related, *rows], lambda key: find_person(policy, key) or name_actor(key))
+            return _NewestEntries(rows, [*related, *rows], name)
 
     return run_coroutine(work)
+
+
+async def _search(
+    entries: AsyncIterator[AuditEntry], wanted: AuditFilter, name: Callable[[str], str], last: int
+) -> list[Row]:
+    found: deque[Row] = deque(maxlen=last)
+    async for entry in entries:
+        body = _read_body(entry)
+        if wanted.matches(_read_event(body), name):
+            found.append((entry, body))
+    return list(found)
 
 
 def _parse_rows(entries: Iterable[AuditEntry]) -> list[Row]:
@@ -120,18 +142,31 @@ def list_entries(
     inventory: InventoryOption = None,
     state: StateOption = None,
     file: ExportOption = None,
+    host: Annotated[str | None, typer.Argument(metavar="[HOST]", help="Host names or globs, comma-separated.")] = None,
+    by: Annotated[str | None, typer.Option(metavar="PERSON", help="Show only what this person did.")] = None,
+    since: Annotated[str | None, typer.Option(metavar="TIME", help="Start, such as 2d, 15:44 or a date (UTC).")] = None,
+    until: Annotated[str | None, typer.Option(metavar="TIME", help="End, in the same format.")] = None,
 ) -> None:
     """List the entries of the audit log, oldest first.
 
     Examples:
       netdiag audit list --last 10
       netdiag audit list --change c0ffee
+      netdiag audit list node-3 --by alice --since 2d
     """
+    now = datetime.now(UTC)
+    wanted = AuditFilter(
+        hosts=tuple(host.split(",")) if host and host != "all" else (),
+        person=(by or "").removeprefix("@"),
+        since=parse_moment(since, now) if since else None,
+        until=parse_moment(until, now) if until else None,
+        change=change or "",
+    )
     if file is None:
-        found = _list_stored(first, last, change or "", inventory, state)
+        found = _list_stored(first, last, wanted, inventory, state)
     else:
         rows = _read_export(first, file)
-        found = _NewestEntries([row for row in rows if _change_of(row[1]).startswith(change or "")][-last:], rows)
+        found = _NewestEntries([row for row in rows if wanted.matches(_read_event(row[1]), name_actor)][-last:], rows)
     if output is Format.JSON:
         terminal.print_json([_entry_document(entry, body) for entry, body in found.rows])
         return

@@ -91,7 +91,7 @@ def list_changes(
         terminal.print_json([_change_document(change_status(record, related, now)) for record in records])
         return
     if not records:
-        terminal.print_line("no changes; `netdiag run TARGET` proposes fixes for what it finds")
+        terminal.print_line("no changes; `netdiag diagnose TARGET` proposes fixes for what it finds")
         return
     terminal.stdout().print(view.render_changes(records, policy, now, terminal.today(), related))
 
@@ -256,7 +256,8 @@ def deny(
     _report_result(decision.record, refused, output, done=ChangeState.DENIED)
 
 
-@cli.command(rich_help_panel="Change")
+@cli.command("rollback", rich_help_panel="Change")
+@cli.command(rich_help_panel="Change", hidden=True)
 def revert(
     change: ChangeArgument,
     output: FormatOption = Format.TEXT,
@@ -266,7 +267,7 @@ def revert(
 ) -> None:
     """Request the rollback of an applied change and all its steps. The rollback needs its own approval.
 
-    Example: netdiag revert c0ffee
+    Example: netdiag rollback c0ffee
     """
     record = _run_settled(
         lambda app, user: app.desk.revert(change, user), inventory=inventory, playbooks=playbooks, state=state

@@ -64,7 +64,7 @@ def history(
         typer.Argument(metavar="[FINDING]", help="Show only this finding: an ID, or a keyword like oom."),
     ] = None,
 ) -> None:
-    """Show the history of hosts: measures, trends, forecasts and faults.
+    """Show the history of hosts: measures, trends, forecasts and findings.
 
     The data comes from earlier sweeps and diagnoses. No host is contacted.
 
@@ -114,14 +114,14 @@ def _write_picture(file: Path, png: bytes | None) -> None:
 
 def render_history(past: HostHistory, found: Sequence[MeasureHistory]) -> Iterator[RenderableType]:
     period = format_duration((past.until - past.since).total_seconds())
-    counts = f"{format_count(len(found), 'measure')}, {format_count(len(past.faults), 'fault')}"
+    counts = f"{format_count(len(found), 'measure')}, {format_count(len(past.faults), 'finding')}"
     yield Text.assemble((sanitize_text(past.host), "bold"), f"  the last {period}", (f"  {counts}", "dim"))
     if past.only:
         yield indent_lines(Text(f"only {format_first_names(past.only, 6)}", style="dim"))
     if found:
         yield indent_lines(_measure_table(past, found[:MAX_ROWS]))
     elif not past.only:
-        yield Text("  no measures stored: a sweep or `netdiag run` saves them", style="dim")
+        yield Text("  no measures stored: a sweep or `netdiag diagnose` saves them", style="dim")
     if len(found) > MAX_ROWS:
         more = format_count(len(found) - MAX_ROWS, "more measure")
         yield Text(f"  and {more}: --measure GLOB, or --format json", style="dim")

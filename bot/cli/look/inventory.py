@@ -22,13 +22,14 @@ from bot.core.hosts.host import HostFailure, Transport
 from bot.core.hosts.selector import select_hosts
 from bot.core.text import sanitize_text
 
-inventory = typer.Typer(no_args_is_help=True, help="List hosts and check access to them.")
+inventory = typer.Typer(no_args_is_help=True, help="Show the settings of hosts, and check access to them.")
 cli.add_typer(inventory, name="inventory", rich_help_panel="Look")
 
 EXIT_UNREACHABLE = 3
 
 
-@inventory.command("list")
+@cli.command("hosts", rich_help_panel="Look")
+@inventory.command("list", hidden=True)
 def list_hosts(
     target: OptionalTargetArgument = "all", output: FormatOption = Format.TEXT, inventory_dir: InventoryOption = None
 ) -> None:
@@ -39,8 +40,8 @@ def list_hosts(
     Plugins, encrypted values and complex templates need ansible-core on this machine.
 
     Examples:
-      netdiag inventory list --inventory production
-      netdiag inventory list web -i inventory/staging -i aws_ec2.yml
+      netdiag hosts --inventory production
+      netdiag hosts web -i inventory/staging -i aws_ec2.yml
     """
     from bot.adapters.files.inventory import load_inventory  # noqa: PLC0415
     from bot.adapters.ssh.plan import LoginPlanner  # noqa: PLC0415

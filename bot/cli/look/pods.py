@@ -44,7 +44,7 @@ def pods(
 ) -> None:
     """Show sockets, file descriptors, accept queues and rates for each network namespace and pod.
 
-    Namespaces with problems come first. Use `netdiag run` to find the causes.
+    Namespaces with problems come first. Use `netdiag diagnose` to find the causes.
 
     Pod names are read from the node, without the Kubernetes API.
 

@@ -1,4 +1,4 @@
-"""`netdiag run TARGET`: diagnoses hosts."""
+"""`netdiag diagnose TARGET`: diagnoses hosts."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -26,7 +26,8 @@ if TYPE_CHECKING:
     from bot.core.report.report import Report
 
 
-@cli.command(rich_help_panel="Look")
+@cli.command("diagnose", rich_help_panel="Look")
+@cli.command(rich_help_panel="Look", hidden=True)
 def run(
     target: TargetArgument,
     playbooks: Annotated[
@@ -60,12 +61,12 @@ def run(
     Exit status: 0 healthy, 1 a warning or critical finding, 3 something unknown or unreachable, 2 a usage error.
 
     Examples:
-      netdiag run localhost
-      netdiag run ops@web1
-      netdiag run node-3
-      netdiag run node-3 --for 2m
-      netdiag run role=ingress listen-queue
-      netdiag run all --format json
+      netdiag diagnose localhost
+      netdiag diagnose ops@web1
+      netdiag diagnose node-3
+      netdiag diagnose node-3 --for 2m
+      netdiag diagnose role=ingress listen-queue
+      netdiag diagnose all --format json
     """
     from bot.app import terminal_actor  # noqa: PLC0415 - asyncssh loads only when needed
     from bot.app.early_visits import load_application, prepare_diagnosis, start_visits  # noqa: PLC0415

@@ -36,7 +36,7 @@ def sockets(
     inventory: InventoryOption = None,
     state: StateOption = None,
 ) -> None:
-    """Count each process's sockets against its file descriptor limit. For a diagnosis, use `netdiag run`.
+    """Count each process's sockets against its file descriptor limit. For a diagnosis, use `netdiag diagnose`.
 
     Example: netdiag sockets node-3
     """
@@ -50,7 +50,7 @@ def queues(
     inventory: InventoryOption = None,
     state: StateOption = None,
 ) -> None:
-    """Show each listener's accept queue and its limit. For a diagnosis, use `netdiag run`.
+    """Show each listener's accept queue and its limit. For a diagnosis, use `netdiag diagnose`.
 
     Example: netdiag queues node-3
     """

@@ -55,7 +55,7 @@ def timeline(
     playbooks: PlaybooksOption = None,
     state: StateOption = None,
 ) -> None:
-    """Show what happened to hosts, oldest first: faults, alerts, decisions, changes and silences.
+    """Show what happened to hosts, oldest first: findings, alerts, decisions, changes and silences.
 
     The data comes from the store and the audit log. No host is contacted.
 

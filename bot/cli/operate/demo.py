@@ -231,7 +231,7 @@ def _ready_message(story: dict[str, Any]) -> RenderableType:
     if story["replayed"]:
         text.append(f"\n\n{format_notice(story['replayed'])}", "yellow")
     commands = (
-        f"run {faulty_host}",
+        f"diagnose {faulty_host}",
         f"queues {faulty_host}" if story["replayed"] else "changes list",
         f"timeline {faulty_host}",
     )

@@ -17,7 +17,7 @@ EXIT_UNKNOWN = 3
 @cli.command(rich_help_panel="Operate")
 def doctor(
     target: Annotated[
-        str, typer.Argument(metavar="TARGET", help="Hosts to connect to, as for `netdiag run`, or none.")
+        str, typer.Argument(metavar="TARGET", help="Hosts to connect to, as for `netdiag diagnose`, or none.")
     ] = "all",
     output: FormatOption = Format.TEXT,
     inventory: InventoryOption = None,
@@ -31,7 +31,7 @@ def doctor(
 
     Problems are listed first, each with its remedy. Each host is shown with its mode: gate or root. Nothing is changed.
 
-    Exit status: 0 no faults, 1 a fault, 3 something could not be checked.
+    Exit status: 0 no problems, 1 a problem, 3 something could not be checked.
 
     Examples:
       netdiag doctor

@@ -82,7 +82,7 @@ def init(
     continue, or to add hosts. It runs `netdiag doctor` on the hosts that are ready, and prints the next step.
     For gate mode, it creates the SSH key ~/.ssh/id_netdiag.
 
-    Exit status: 0 ready, 1 doctor found a fault, 2 usage or configuration error, 3 a host is not accessible yet.
+    Exit status: 0 ready, 1 doctor found a problem, 2 usage or configuration error, 3 a host is not accessible yet.
 
     Examples:
       netdiag init
@@ -270,7 +270,7 @@ def _finish(
     elif status or missing:
         terminal.print_line("Next step: fix what is listed above, then run `netdiag init` again.")
     else:
-        terminal.print_line("Next step: run a diagnosis with `netdiag run all`.")
+        terminal.print_line("Next step: run a diagnosis with `netdiag diagnose all`.")
     return status or (EXIT_UNREACHABLE if missing or pending else 0)
 
 

@@ -73,12 +73,12 @@ def _render_finding(item: DoctorFinding, width: int, now: datetime | None) -> It
 
 def _sum_up(findings: Sequence[DoctorFinding]) -> Text:
     parts = [
-        (format_count(len(items), "fault") if state == "fault" else f"{len(items)} not checked", items, state)
+        (format_count(len(items), "problem") if state == "fault" else f"{len(items)} not checked", items, state)
         for state in ("fault", "unknown")
         if (items := [item for item in findings if item.state == state])
     ]
     if not parts:
-        return Text("✔ No faults.", style="bold green")
+        return Text("✔ No problems.", style="bold green")
     summary = Text()
     for words, items, state in parts:
         summary.append("; " if summary else "")

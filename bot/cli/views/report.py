@@ -61,7 +61,7 @@ def render_report(
         parts.extend(_host_section(answer, host, pages if detailed else None, detailed=detailed, whole=whole, who=who))
         parts.append(Text(""))
     if not detailed:
-        parts.append(Text("For details: netdiag run HOST, or --format json", style="dim"))
+        parts.append(Text("For details: netdiag diagnose HOST, or --format json", style="dim"))
     parts += _healthy_hosts(answer, [host for host in quiet if host.passed], whole=whole)
     if unchecked := [host.host for host in quiet if not host.passed and not host.idle.keys() & set(named)]:
         parts.append(Text.assemble("· ", (_format_hosts(unchecked), "bold"), "  no checks apply"))

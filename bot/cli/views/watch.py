@@ -17,7 +17,7 @@ def watch_lines(report: Report, named: Sequence[str]) -> Iterator[RenderableType
     if report.watch is None:
         healthy = all(host.status is Status.OK and host.passed for host in report.hosts)
         if healthy and report.target and len(report.hosts) <= MAX_WATCHED_HOSTS:
-            command = format_command(["netdiag", "run", report.target, *named, "--for", OFFERED_WATCH])
+            command = format_command(["netdiag", "diagnose", report.target, *named, "--for", OFFERED_WATCH])
             yield Text(f"· for an intermittent fault: {command}", style="dim")
         return
     visits = format_count(report.watch.visits, "visit")
