@@ -249,7 +249,9 @@ findings:
       container: q.container
       pod: q.pod
     inspect:
-      - run: 'grep throttled /sys/fs/cgroup"$(sed -n ''s/^0:://p'' /proc/{a.pid}/cgroup)"/cpu.stat'
+      - run: >-
+          sed -En 's,^0::,,p; s/^[0-9]+:(cpu|cpu,cpuacct):/\/cpu/p' /proc/{a.pid}/cgroup |
+          xargs -I % grep -s throttled /sys/fs/cgroup%/cpu.stat
       - {run: "ss -ltn sport = :{q.port}", netns: q.netns}
     say: >-
       {a.process}[{a.pid}] is falling behind on {q.local} in {q.netns_label}: it was CPU-throttled {a.throttled} times

@@ -45,7 +45,7 @@ findings:
     say: "{a.address} ({a.interface}) is also configured on {holders}{same_network ? '' : ', which may be on the same network'}"
     because: >-
       {same_network ? "Two" : "If both hosts are on one network, which is not proven, two"} machines are answering ARP
-      for the same address. Neighbours cache the most recent reply, so connections break whenever the cached MAC address changes. Common causes are a cloned machine, a static address inside the DHCP range, or an address
+      for the same address. Neighbors cache the most recent reply, so connections break whenever the cached MAC address changes. Common causes are a cloned machine, a static address inside the DHCP range, or an address
       that was moved without being removed from the old host.
     harm: connections to {a.address} may fail intermittently
     relief: "{a.address} is on only one host again"
@@ -67,7 +67,7 @@ findings:
     explains: [path-address-conflict, path-duplicate-address]
     looks_like:
       - "The same private address at two sites is not reported. netdiag tells the sites apart by the gateway's MAC address."
-      - If that MAC address is unknown or a virtual one, and the hosts have no neighbour in common, this is only a warning.
+      - If that MAC address is unknown or a virtual one, and the hosts have no neighbor in common, this is only a warning.
       - netdiag only compares hosts that you diagnose together. `netdiag path` also finds a conflict with any other machine.
       - This check covers IPv4 only. `ipv6-duplicate-address` covers IPv6.
     sources:

@@ -1,6 +1,6 @@
 name: gateway
 title: Gateways
-about: Are the gateways in the routing tables responding to ARP and neighbour discovery?
+about: Are the gateways in the routing tables responding to ARP and neighbor discovery?
 params:
   lately:
     type: duration
@@ -16,7 +16,7 @@ findings:
     each: next_hops.silent
     as: h
     let:
-      how: 'h.family == "ipv4" ? "ARP" : "neighbour discovery"'
+      how: 'h.family == "ipv4" ? "ARP" : "neighbor discovery"'
       lately: h.asked_ago == null || double(h.asked_ago) <= double(params.lately)
       # If this host is the pod's gateway and forwarding is disabled, it does not answer proxy ARP either.
       own: >-
@@ -42,7 +42,7 @@ findings:
     relief: '{h.default ? "other networks are" : h.routes[0] + " is"} reachable again'
     short: Gateway {h.address} is not responding to {how}.
     units:
-      state: {label: Neighbour state}
+      state: {label: Neighbor state}
       asked_seconds_ago: {label: Last used, unit: seconds ago}
       routes: {label: Routes via this gateway}
       namespace: {label: Network namespace}
@@ -59,7 +59,7 @@ findings:
     by_hand:
       - say: Check whether the address responds
         run: "nsenter -t {netns.namespaces[h.netns].pid} -n {h.family == \"ipv4\" ? \"arping\" : \"ping\"} -c 3 -I {h.interface} {h.address}"
-      - say: Check whether other neighbours on {h.interface} are reachable
+      - say: Check whether other neighbors on {h.interface} are reachable
         run: "nsenter -t {netns.namespaces[h.netns].pid} -n ip neigh show dev {h.interface}"
       - say: Restore the router, or point the route at a working gateway
         run: 'nsenter -t {netns.namespaces[h.netns].pid} -n ip {h.family == "ipv4" ? "-4" : "-6"} route show'
@@ -73,10 +73,10 @@ findings:
       - path-next-hop-silent
       - path-answers-lost
     looks_like:
-      - A STALE neighbour entry is normal. The kernel verifies it the next time it is used.
+      - A STALE neighbor entry is normal. The kernel verifies it the next time it is used.
       - Many gateways ignore ping but answer ARP and forward normally. They are not reported.
       - "If programs get \"Network is unreachable\" immediately, the route is missing. See `no-route`."
-      - An unresponsive neighbour that is not a gateway only affects traffic to that host, and is not reported.
+      - An unresponsive neighbor that is not a gateway only affects traffic to that host, and is not reported.
     sources:
       - "/proc/net/arp, ip-neighbour(8), ip-route(8)"
 

@@ -16,7 +16,7 @@ findings:
     as: e
     let:
       table: >-
-        e.kind == "conntrack-full" ? "the conntrack table" : e.kind == "neighbour-overflow" ? "the neighbour table" :
+        e.kind == "conntrack-full" ? "the conntrack table" : e.kind == "neighbour-overflow" ? "the neighbor table" :
         e.kind == "tw-overflow" ? "the TIME_WAIT table" : "the route cache"
     where: e.kind in ["conntrack-full", "neighbour-overflow", "tw-overflow", "route-cache-full"]
     when: e.last_seconds_ago < max(double(params.recent), host.log_seconds)
@@ -41,7 +41,7 @@ findings:
       have been many more events. The table can fill up again, even if it has room now.
     harm: >-
       {e.kind == "conntrack-full" ? "new connections were dropped" : e.kind == "neighbour-overflow" ? "packets to some
-      neighbours were dropped" : e.kind == "tw-overflow" ? "no known impact; connections skipped TIME_WAIT" : "some IPv6
+      neighbors were dropped" : e.kind == "tw-overflow" ? "no known impact; connections skipped TIME_WAIT" : "some IPv6
       destinations were unreachable"}
     relief: "{table} is no longer overflowing"
     short: The kernel logged that {table} overflowed.

@@ -50,7 +50,7 @@ findings:
       string(int(written[0].last_seconds_ago)) + " s ago"}
     because: >-
       Common causes are a faulty cable, transceiver or switch port, a driver that keeps resetting, or LACP or spanning
-      tree disabling the port. Each flap drops packets, flushes neighbour entries, and can move routes and virtual
+      tree disabling the port. Each flap drops packets, flushes neighbor entries, and can move routes and virtual
       addresses.
     harm: connections through {l.name} may stall intermittently
     relief: the link on {l.name} is stable

@@ -132,7 +132,8 @@ findings:
       - say: >-
           {recreate ? ""
           : in_pod ? "Roll out the changed pod spec. A new pod does not inherit a sysctl that was set in the old one"
-          : "Restart " + (q.server.restart != "" ? q.server.restart : q.engine != "" ? q.container : "the server") +
+          : "Restart the server" + (q.server.restart != "" ? " (" + q.server.restart + ")"
+          : q.engine != "" ? " (" + q.container + ")" : "") +
           ": a socket keeps the limit that it was opened with, even after you raise somaxconn"}
       - say: >-
           {q.pid == 0 ? "" : "Check what the process is blocked on. A long stall (storage, CPU limit, locks) fills any

@@ -1,6 +1,6 @@
 name: neighbours
-title: Neighbour tables
-about: Do the ARP and IPv6 neighbour tables have room for new entries?
+title: Neighbor tables
+about: Do the ARP and IPv6 neighbor tables have room for new entries?
 params:
   filled:
     type: number
@@ -12,7 +12,7 @@ probes: [kernel_tables, sysctl_net, netns]
 
 findings:
   - id: neighbour-table-overflow
-    title: Neighbour table overflow
+    title: Neighbor table overflow
     keywords: [ARP, ARP cache, neighbor table, gc_thresh, gc_thresh3]
     each: >-
       kernel_tables.machine ? kernel_tables.neighbours
@@ -30,8 +30,8 @@ findings:
     past:
       count: t.delta["table_fulls"]
       least: 1
-      say: the {family} neighbour table overflowed {count} times
-      harm: packets to new neighbours failed
+      say: the {family} neighbor table overflowed {count} times
+      harm: packets to new neighbors failed
     scope:
       family: family
     evidence:
@@ -43,17 +43,17 @@ findings:
     inspect:
       - run: 'ip -s ntable show name {family == "ipv6" ? "ndisc_cache" : "arp_cache"} | head -n 20'
     say: >-
-      the {family} neighbour table is full: {t.entries} of {limit} entries in use, {t.delta["table_fulls"]} overflows
+      the {family} neighbor table is full: {t.entries} of {limit} entries in use, {t.delta["table_fulls"]} overflows
       during the check
     because: >-
-      Packets to a neighbour without an entry are dropped, or fail with "No buffer space available". All network
+      Packets to a neighbor without an entry are dropped, or fail with "No buffer space available". All network
       namespaces share the table and its limit, so `ip neigh` on the host shows only part of it. Common causes are a
       large flat network, many pods on one node, or a subnet scan.
     harm: >-
-      {t.rate["table_fulls"] >= 1.5 ? about(t.rate["table_fulls"]) + " packets/s to new neighbours are failing" :
-      "packets to new neighbours are failing"}
-    relief: new neighbours are reachable again
-    short: 'The {kind == "arp" ? "IPv4" : "IPv6"} neighbour table is full (gc_thresh3 is {limit}).'
+      {t.rate["table_fulls"] >= 1.5 ? about(t.rate["table_fulls"]) + " packets/s to new neighbors are failing" :
+      "packets to new neighbors are failing"}
+    relief: new neighbors are reachable again
+    short: 'The {kind == "arp" ? "IPv4" : "IPv6"} neighbor table is full (gc_thresh3 is {limit}).'
     units:
       refused_per_second: {label: Rejected, unit: entries/s, proves: true}
       refused: {label: Rejected during the check, unit: entries, proves: true}
@@ -85,7 +85,7 @@ findings:
       - "/proc/net/stat/arp_cache and ndisc_cache; gc_thresh3 in https://docs.kernel.org/networking/ip-sysctl.html"
 
   - id: neighbour-table-near-full
-    title: Neighbour table is nearly full
+    title: Neighbor table is nearly full
     keywords: [ARP, ARP cache, neighbor table, gc_thresh, gc_thresh3]
     each: >-
       kernel_tables.machine ? kernel_tables.neighbours
@@ -105,14 +105,14 @@ findings:
       filled: double(t.entries) / double(limit)
     inspect:
       - run: 'ip -s ntable show name {family == "ipv6" ? "ndisc_cache" : "arp_cache"} | head -n 20'
-    say: the {family} neighbour table has {t.entries} of {limit} entries in use across all namespaces
-    because: At the limit, packets to neighbours without an entry are dropped. All network namespaces share this limit.
+    say: the {family} neighbor table has {t.entries} of {limit} entries in use across all namespaces
+    because: At the limit, packets to neighbors without an entry are dropped. All network namespaces share this limit.
     harm: >-
-      {t.entries >= limit ? "new neighbours are unreachable" : "the neighbour table has only " + about(limit -
+      {t.entries >= limit ? "new neighbors are unreachable" : "the neighbor table has only " + about(limit -
       t.entries) + " free entries"}
-    relief: the neighbour table has room again
+    relief: the neighbor table has room again
     short: >-
-      The {kind == "arp" ? "IPv4" : "IPv6"} neighbour table has {t.entries} of {limit} entries in use (gc_thresh3).
+      The {kind == "arp" ? "IPv4" : "IPv6"} neighbor table has {t.entries} of {limit} entries in use (gc_thresh3).
     units:
       entries: {label: In use, unit: entries}
       gc_thresh3: {label: Hard limit (gc_thresh3), unit: entries}
@@ -129,7 +129,7 @@ findings:
 
 measures:
   - id: neighbour-entries
-    title: Neighbour table entries
+    title: Neighbor table entries
     unit: entries
     each: kernel_tables.neighbours
     as: [kind, t]
@@ -140,4 +140,4 @@ measures:
       family: family
     value: t.entries
     limit: int(sysctl(host, "net." + family + ".neigh.default.gc_thresh3"))
-    at_limit: At the limit, packets to neighbours without an entry are dropped in every namespace.
+    at_limit: At the limit, packets to neighbors without an entry are dropped in every namespace.

@@ -343,7 +343,7 @@ findings:
     because: >-
       {l.physical ? "The NIC could not transmit packets. The counter does not show why: possible causes are a brief loss
       of the link, a failing cable or transceiver, and a driver bug." : "Packets sent through " + l.name + " cannot leave
-      this host. The counter does not show why: for a tunnel, possible causes are a missing route or neighbour entry for
+      this host. The counter does not show why: for a tunnel, possible causes are a missing route or neighbor entry for
       the outer address, and a missing remote endpoint."}
     harm: "{l.name} is losing {about(rate)} packets/s"
     relief: "{l.name} has no more transmit errors"

@@ -80,7 +80,7 @@ findings:
       but their advert intervals differ, and VRRPv2 rejects adverts with a different interval." : "Multicast traffic is
       reaching both hosts, so the hosts themselves, not the network, are probably discarding the adverts. Check for a
       firewall rule that blocks protocol 112, and check the keepalived logs for a mismatched password, version or
-      interval."} Clients use whichever host answered ARP or neighbour discovery last, and their connections break
+      interval."} Clients use whichever host answered ARP or neighbor discovery last, and their connections break
       whenever that changes. No fix is proposed, because keepalived resolves the conflict as soon as the hosts receive
       each other's adverts.
     harm: connections to {i.held[0]} are unstable
@@ -317,7 +317,7 @@ findings:
       (`vrrp-starved`)." : "The machine or the cgroup was paused. Check for steal time, CPU throttling, VM suspension
       and swapping." + (told ? " keepalived was not waiting for a CPU, so a higher priority would not help." : " This
       kernel does not report whether keepalived was waiting for a CPU.")} Each failover can break connections, and
-      clients need a few seconds to update their neighbour caches. No fix is proposed for the flapping itself, because
+      clients need a few seconds to update their neighbor caches. No fix is proposed for the flapping itself, because
       it is only a symptom.
     harm: "{r.addresses[0]} failed over {r.moves} times in 10 min"
     relief: "{r.addresses[0]} is stable again"

@@ -112,9 +112,17 @@ def _render_page(library: PageSources, playbook: PlaybookSpec, finding: FindingS
         yield from ("## Fixes", "")
         plans = {example.action: example for example in library.examples.get(key, ())}
         chains = {tuple(step.action for step in follow_chain(offer)): offer for offer in finding.offer}
-        for offer in chains.values():
-            yield from _render_offer(library, plans, offer)
+        described: set[str] = set()
+        variants = []
+        for actions, offer in chains.items():
+            if offer.action in described:
+                variants.append(", then ".join(f"*{library.actions[name].title}* (`{name}`)" for name in actions))
+            else:
+                yield from _render_offer(library, plans, offer)
+            described.update(actions)
         yield ""
+        if variants:
+            yield from (f"Depending on the host, netdiag may instead propose: {'; '.join(variants)}.", "")
     yield from _render_manual_steps(finding, found)
     yield from _render_list("Notes and limitations", finding.looks_like)
     yield from _render_related(library, finding)
@@ -160,14 +168,20 @@ def _render_manual_steps(finding: FindingSpec, found: Sequence[Finding]) -> Iter
     templates = [ManualStep(say=template_to_sentence(step.say), run=step.run) for step in finding.by_hand]
     shown: list[str] = []
     for index, (text, steps) in enumerate(groups if cases else [("", tuple(templates))]):
-        new = [step for step in steps if not any(_is_similar(step.say, say) for say in shown)]
-        yield from ("## Manual steps", "") if new and not shown else ()
+        new = [_find_command(step, found) for step in steps if not any(_is_similar(step.say, say) for say in shown)]
+        yield from (("## Manual steps", "") if new and not shown else ())
         yield from (f'If netdiag reports "{format_prose(text.rstrip("."))}":', "") if new and index else ()
         for number, step in enumerate(new, start=1):
             shown.append(step.say)
             yield from (f"{'-' if index else f'{number}.'} {format_prose(step.say)}", "")
             if step.run:
                 yield from (*(f"    {line}" for line in format_code_block([_hide_pids(step.run, finding)])), "")
+
+
+def _find_command(step: ManualStep, found: Sequence[Finding]) -> ManualStep:
+    """A test case may lack a fact that the step's command needs. Another case then supplies the command."""
+    same = (other for one in found for other in one.by_hand if other.say == step.say and other.run)
+    return step if step.run else next(same, step)
 
 
 def _hide_pids(command: str, finding: FindingSpec) -> str:
@@ -240,7 +254,7 @@ def _render_past(finding: FindingSpec) -> Iterator[str]:
 
 def _condition_lines(finding: FindingSpec) -> Iterator[str]:
     conditions = [part for part in (finding.where, finding.when) if part is not None]
-    words = re.findall(r"\w+", " ".join(conditions))
+    words = re.findall(r"\w+", " ".join([*conditions, *_list_thresholds(finding)]))
     needed = find_reachable(words, lambda name: re.findall(r"\w+", finding.let.get(name, "")))
     yield from (f"{name} = {_to_one_line(source)}" for name, source in finding.let.items() if name in needed)
     *first, last = conditions
@@ -248,12 +262,19 @@ def _condition_lines(finding: FindingSpec) -> Iterator[str]:
     yield f"({_to_one_line(last)})" if first and "||" in last else _to_one_line(last)
 
 
+def _list_thresholds(finding: FindingSpec) -> list[str]:
+    """The expressions that a page shows besides the condition: for the severity, and for an event."""
+    found: list[str | None] = []
+    if isinstance(finding.severity, SeverityTable):
+        found += [finding.severity.critical, finding.severity.warning]
+    if past := finding.past:
+        found += [past.count, past.of, past.when, past.warning]
+    return [source for source in found if source]
+
+
 def _join_expressions(finding: FindingSpec) -> str:
-    table = finding.severity
-    thresholds = [table.critical, table.warning] if isinstance(table, SeverityTable) else []
-    return " ".join(
-        part for part in (finding.each, finding.where, finding.when, *finding.let.values(), *thresholds) if part
-    )
+    parts = (finding.each, finding.where, finding.when, *finding.let.values(), *_list_thresholds(finding))
+    return " ".join(part for part in parts if part)
 
 
 def _render_parameter(name: str, spec: ParamSpec) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from bot.core.durations import format_duration
+from bot.core.faults.fault import CHECKS_UNKNOWN, HOST_UNREAD
 from bot.core.trends.baseline import MIN_PERIOD, MIN_VISITS
 from bot.core.trends.drift import REPORTED_FOR
 from bot.core.trends.finding_kinds import CHANGED, DIFFERS, LIMIT, OUTLIER
@@ -77,12 +78,35 @@ TREND_PAGES: Sequence[TrendPage] = (
         ("A reboot can also trigger this finding, because it resets values that are not saved in /etc/sysctl.d.",),
         "If the change was not intended, restore the old value and save it in /etc/sysctl.d.",
     ),
+    TrendPage(
+        HOST_UNREAD,
+        "Host could not be checked",
+        "warning",
+        "netdiag could not collect any data from the host. The message gives the reason, such as an SSH timeout, a "
+        "rejected key or a changed host key.",
+        "The connection, the login or the diagnostic script failed.",
+        ("The host's open findings stay open, because missing data never resolves a finding.",),
+        "Run `netdiag doctor HOST` on the bot's machine. If the host was retired, remove it from the inventory.",
+    ),
+    TrendPage(
+        CHECKS_UNKNOWN,
+        "Some checks could not run",
+        "warning",
+        "The host responded, but some checks did not get the data that they need. The message gives the reason, such "
+        "as a missing tool, a timeout or a login without root access.",
+        "A check keeps returning unknown. Each reason is a separate finding.",
+        ("An unknown check does not count as passed, so it may be hiding a problem.",),
+        "Run `netdiag diagnose HOST` to list the checks, and `netdiag doctor HOST` to find missing tools or access.",
+    ),
 )
 
 
 def render_index() -> Iterator[str]:
     yield from ("", "## Forecasts, outliers and drift", "")
-    yield from ("[Sweeps](../sweeps.md) report these by comparing a host with its history or its peers.", "")
+    yield from (
+        "[Sweeps](../sweeps.md) report these by comparing a host with its history or its peers, or if data is missing.",
+        "",
+    )
     yield from (f"- [{one.title}]({one.id}.md) (`{one.id}`)" for one in TREND_PAGES)
 
 

@@ -24,6 +24,6 @@ facts:
 expect:
   status: critical
   findings:
-  - {id: neighbour-table-overflow, scope: {family: ipv4}, summary: "the ipv4 neighbour table is full: 1024 of 1024 entries in use, 60 overflows during the check", offers: [{action: sysctl.set, with: {netns: '1', key: net.ipv4.neigh.default.gc_thresh3,
+  - {id: neighbour-table-overflow, scope: {family: ipv4}, summary: "the ipv4 neighbor table is full: 1024 of 1024 entries in use, 60 overflows during the check", offers: [{action: sysctl.set, with: {netns: '1', key: net.ipv4.neigh.default.gc_thresh3,
           value: '4096'}}, {action: sysctl.set, with: {netns: '1', key: net.ipv4.neigh.default.gc_thresh2, value: '2048'}}]}
   - {id: neighbour-table-near-full, explained_by: neighbour-table-overflow}

@@ -66,4 +66,4 @@ expect:
   - id: packets-not-sent
     severity: warning
     scope: {interface: vx0}
-    cause: "neighbour entry for the outer address"
+    cause: "neighbor entry for the outer address"
