@@ -44,7 +44,7 @@ MACHINE_FILE = Path("/etc/netdiag/netdiag.toml")
 """The system-wide settings, used when no file is specified and the working directory has none."""
 MACHINE_STATE = Path("/var/lib/netdiag")
 MIN_FAULT_DAYS = 30
-"""Sweeps need resolved faults for this many days to report a recurrence."""
+"""Sweeps need resolved findings for this many days to report a recurrence."""
 MAX_DAYS = 36_500
 
 _PATHS = ("state", "inventory", "config", "playbooks")

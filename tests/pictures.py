@@ -12,15 +12,14 @@ from pathlib import Path
 from PIL import Image
 
 ROOT = Path(__file__).parents[1]
-SWEEP = "tests/demo/slack/test_sweep_in_channel.py"
 PICTURES = {
     "approval.png": (
         "tests/e2e/test_story.py::test_a_question_becomes_a_cure_that_the_kernel_confirms",
         "approval.png",
     ),
     "sweep.png": (
-        f"{SWEEP}::test_a_digest_with_its_pictures_is_read_its_card_approved_and_a_finding_silenced",
-        "sweep-1-digest-light.png",
+        "tests/e2e/test_story.py::test_a_sweep_posts_a_digest_with_a_fix_that_includes_the_restart",
+        "sweep.png",
     ),
 }
 """By name in docs/images: the test that shows it, and the name of its screenshot."""

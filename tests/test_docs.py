@@ -107,7 +107,7 @@ def test_every_slash_command_shown_is_understood() -> None:
         plain = re.sub(r"[\[\]]|\.\.\.", "", typed)
         if "=" not in plain.split()[0]:
             hosts = re.findall(r"\b[a-z]+-\d+\b", plain)
-            words.parse_command(plain, {"playbook", "listen-queue"}, {*hosts, "TARGET"})
+            words.parse_command(plain, {"playbook", "listen-queue", "traffic"}, {*hosts, "TARGET"})
 
 
 # --- settings --------------------------------------------------------------------------------------------------------

@@ -47,7 +47,7 @@ class NamespaceParams(Params):
     """The network namespace to change something in."""
 
     netns: str = Field(min_length=1, max_length=32)
-    """"host", or the inode of a network namespace, decimal."""
+    """The network namespace: "host" or its inode. A typed request can also name a pod or container."""
 
 
 def require_facts(snapshot: Snapshot, probe: str, kind: type[F]) -> F | Refused:

@@ -1,7 +1,7 @@
 """Empties a stuck transmit queue, or removes the shaper that holds its packets. The link stays up.
 
 `flush` changes txqueuelen and restores it. Before Linux 7.1 that resets every qdisc of the interface, which frees the
-sockets of the queued packets. If the backlog is still there, the qdiscs are emptied with `tc` (`_qdisc_flush`). A queue
+sockets of the queued packets. If the backlog is still there, the qdiscs are emptied with `tc`. A queue
 that the driver has stopped stays stopped. `default` removes a shaper; the kernel then uses its default qdisc.
 """
 

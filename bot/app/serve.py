@@ -31,6 +31,7 @@ from bot.core.live_mapping import LiveMapping
 from bot.core.people import Actor
 from bot.core.report.request import RunRequest
 from bot.core.timeline.timeline import Timeline, parse_moment
+from bot.core.trends.finding_index import index_findings
 from bot.core.trends.host_history import titles_by_measure
 from bot.engine.alert.addresses import HostAddresses
 from bot.engine.alert.worker import AlertWorker
@@ -92,6 +93,7 @@ async def _run_parts(  # noqa: PLR0917 - as for `run_bot`
         inventory=app.inventory,
         actions={name: describe_action(action) for name, action in app.remedy.actions.items()},
         check=lambda command: check_command(app, command),
+        findings=lambda: index_findings(app.desk.playbooks.values()),
     )
 
     async def read_status() -> Sequence[tuple[str, str]]:

@@ -9,6 +9,7 @@ from bot.core.alert.group import AlertGroup
 from bot.core.audit import AuditEvent, LogNames, collect_names, name_change, name_findings
 from bot.core.audit.sentences import choose_label
 from bot.core.change.approval import ChangeState
+from bot.core.change.change import Change
 from bot.core.change.policy import Policy, find_person
 from bot.core.change.wording import label_steps
 from bot.core.errors import ConfigError
@@ -61,11 +62,14 @@ class TimelineReader:
             AlertGroup.model_validate(kept) for kept in await self.journal.recent(value_kinds.ALERT_GROUP, since=since)
         ]
         held = await self.history.fires(phases=HELD_PHASES, since=since, limit=MAX_RUNS)
-        names, (policy, fault) = await self._name_changes(logged, alone=len(known) == 1), self._read_policy()
+        stored = await self._read_changes(logged)
+        names = _name_changes(logged, stored, alone=len(known) == 1)
+        policy, fault = self._read_policy()
         names = replace(names, findings={fault.id: fault.title for fault in faults})
         courses = [event for fault in faults for event in timeline_events.tell_fault(fault, since, end)]
         past = await self.history.events(list(known), since=since)
         changes = await load_changes(self.history, self.journal, list(known), since)
+        fixes = [change for change in stored if change.later]
         events: list[TimelineEvent] = [
             *(
                 event
@@ -76,7 +80,7 @@ class TimelineReader:
             *(event for host, found in past.items() for event in timeline_events.list_past_events(host, found, end)),
             *timeline_events.tell_alerts(groups, known, since, end),
             *timeline_events.tell_gaps([run for run in held if self._swept(run.sweep, hosts)], end),
-            *timeline_events.tell_log(logged, known, names, lambda key: _name_person(policy, key)),
+            *timeline_events.tell_log(logged, known, names, lambda key: _name_person(policy, key), fixes),
         ]
         read = {name for event in logged if event.kind == "HostsRead" for name in event.data.get("hosts") or ()}
         in_short = any("all_hosts" in event.data for event in logged)  # a large run names only those that are not ok
@@ -161,17 +165,9 @@ class TimelineReader:
                     return None
         return None
 
-    async def _name_changes(self, logged: Sequence[AuditEvent], *, alone: bool) -> LogNames:
-        """The names from the log, plus those of earlier changes. With a single host, titles omit the host."""
-        names = collect_names(logged)
-        changes: dict[str, str] = {}
-        for ident in dict.fromkeys(event.change for event in logged if event.change):
-            record = await self.journal.get(ident) if alone or ident not in names.changes else None
-            if record is not None:
-                plan = record.change.plan
-                label = choose_label(plan.title or plan.summary, plan.done)
-                changes[ident] = name_change(label, "" if alone else record.change.host)
-        return LogNames(names.people, {**names.changes, **changes})
+    async def _read_changes(self, logged: Sequence[AuditEvent]) -> list[Change]:
+        idents = dict.fromkeys(event.change for event in logged if event.change)
+        return [record.change for ident in idents if (record := await self.journal.get(ident))]
 
     def _swept(self, sweep: str, hosts: Sequence[Host]) -> bool:
         known = self.plans.plan().sweeps.get(sweep)
@@ -188,6 +184,16 @@ class TimelineReader:
         for what, seconds in kept.items():
             if since < (end := now - timedelta(seconds=seconds)):
                 yield f"{what} from before {format_utc(end)} are no longer stored"
+
+
+def _name_changes(logged: Sequence[AuditEvent], stored: Sequence[Change], *, alone: bool) -> LogNames:
+    """The names from the log, plus those of earlier changes. With a single host, titles omit the host."""
+    names = collect_names(logged)
+    changes = dict(names.changes)
+    for change in stored:
+        label = choose_label(change.plan.title or change.plan.summary, change.plan.done)
+        changes[change.id] = name_change(label, "" if alone else change.host)
+    return LogNames(names.people, changes)
 
 
 def _name_person(policy: Policy, key: str) -> str:

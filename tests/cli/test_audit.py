@@ -9,8 +9,11 @@ from typing import Any
 
 import pytest
 
+from bot.adapters.slack.views.answers import fixed_width_answer
+from bot.adapters.slack.views.change_lists import build_checkpoint_message
 from bot.adapters.store import Store
-from bot.core.audit import AuditEvent, ChainHead
+from bot.core.audit import AuditEvent, ChainHead, find_anchors
+from bot.core.change.audit_rows import AuditActivity, AuditRow
 from tests import phrases
 from tests.adapters.store.databases import fill_once
 from tests.cli.conftest import Netdiag
@@ -212,3 +215,58 @@ def test_list_show_and_verify_select_the_requested_entries(
     (tmp_path / "anchors").write_text(ChainHead(EPOCH, 5, "0" * 64).line())
     found = read("verify", "--from", "3", "--anchors", str(tmp_path / "anchors"))
     assert (found["verdict"], found["seq"], found["checked"]) == ("tampered", 5, 2)
+
+
+ROW = AuditRow("2030-05-13T09:00:00Z", "node-3", "restart nginx " * 60, "alice", "bob", "", "fixed", "", "c1")
+POSTS = {
+    "earlier release": lambda head: fixed_width_answer(f"Audit log checkpoint {head.seq}", [head.line()]),
+    "routine": lambda head: build_checkpoint_message(head, AuditActivity()),
+    "changes": lambda head: build_checkpoint_message(head, AuditActivity((ROW,) * 30)),
+}
+
+
+@pytest.mark.parametrize(("part", "slash"), [("text", "/"), ("blocks", "\\/")])
+@pytest.mark.parametrize("post", POSTS)
+def test_a_post_in_the_audit_channel_reveals_a_truncated_log(
+    netdiag: Netdiag, state: Path, post: str, part: str, slash: str
+) -> None:
+    head = find_anchors((state / "heads.log").read_text())[-1]
+    channel, log = state.with_name("channel.json"), state.with_name("log.jsonl")
+    channel.write_text(json.dumps([{part: POSTS[post](head).body()[part]}]).replace("/", slash))
+    netdiag("audit", "export", "--to", log)
+    intact = netdiag("audit", "verify", "--file", log, "--anchors", channel, "--format", "json")
+    assert (intact.exit_code, json.loads(intact.stdout)["anchored"]) == (0, head.seq)
+    log.write_bytes(b"".join(log.read_bytes().splitlines(keepends=True)[: head.seq - 1]))
+    assert netdiag("audit", "verify", "--file", log, "--anchors", channel).exit_code == 1
+
+
+@pytest.mark.parametrize(
+    ("filters", "expected"),
+    [
+        ("node-3", [7, 8]),
+        ("node-*,db-1 --last 2", [8, 9]),
+        ("node-3 --by Bob", [8]),
+        ("--by carol --since 2030-05-15", [9]),
+        ("--by carol --until 2030-05-15", [7]),
+        ("node-30", []),
+    ],
+)
+def test_entries_are_filtered_by_host_person_and_time(
+    netdiag: Netdiag, state: Path, filters: str, expected: list[int]
+) -> None:
+    events = [
+        AuditEvent("HostsRead", "terminal:carol", "2030-05-14T09:00:00Z", data={"hosts": {"node-3": {}}}),
+        AuditEvent("ChangeApproved", "slack:T0:U0", "2030-05-15T09:00:00Z", "c1", {"host": "node-3", "person": "bob"}),
+        AuditEvent("HostsRead", "terminal:carol", "2030-05-16T09:00:00Z", data={"hosts": ["db-1"]}),
+    ]
+
+    async def append() -> None:
+        async with await Store.open(state, FakeClock()) as store:
+            await store.append(events)
+
+    asyncio.run(append())
+    log = state.with_name("log.jsonl")
+    netdiag("audit", "export", "--to", log)
+    for source in ((), ("--file", log)):
+        listed = netdiag("audit", "list", *filters.split(), *source, "--format", "json")
+        assert [entry["seq"] for entry in json.loads(listed.stdout)] == expected

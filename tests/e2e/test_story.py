@@ -115,6 +115,37 @@ def await_clients(demo: Demo, *, failing: bool) -> None:
         time.sleep(0.2)
 
 
+def read_details(page: Page, card: Locator) -> None:
+    card.get_by_role("button", name="Details").click()
+    details = page.get_by_role("dialog", name="Details")
+    in_order = re.compile("Step 1.*somaxconn=4096.*Step 2.*service nginx restart", re.DOTALL)
+    expect(details).to_contain_text(in_order)
+    page.set_viewport_size(PHONE)
+    screens = "all => Math.max(...all.map(one => one.clientHeight > 100 ? one.scrollHeight / one.clientHeight : 0))"
+    assert 1 <= details.locator("*").evaluate_all(screens) <= 2
+    page.set_viewport_size(VIEWPORT)
+    details.get_by_role("button", name="Full program").click()
+    program = page.get_by_role("dialog", name="Full program")
+    expect(program).to_contain_text(in_order)
+    expect(program).to_contain_text("nonce")
+    program.get_by_role("button", name="Back").last.click()
+    details.get_by_role("button", name="Back").click()
+
+
+def read_what_happened(page: Page) -> None:
+    log = page.get_by_role("log", name="Messages in").locator("[data-ts]")
+    ask(page, "/netdiag timeline node-3")
+    timeline = log.filter(has_text="Only visible to you").filter(has_text="Events").last.inner_text()
+    facts = ("nginx is dropping", "bob approved", "fixed the problem")
+    assert [timeline.count(fact) for fact in facts] == [1, 1, 1], timeline
+    ask(page, "/netdiag history node-3 somaxconn")
+    expect(log.filter(has_text="History of somaxconn")).to_contain_text("128 → 4096")
+    ask(page, "/netdiag history node-3 oom")
+    expect(log.filter(has_text="History of oom")).to_contain_text("None have been proposed")
+    page.get_by_role("link", name="netdiag-audit").click()
+    expect(log).to_have_text([re.compile("restart nginx.*approved by bob · fixed.*checkpoint")])
+
+
 def read_audit_log_and_request_rollback(page: Page, demo: Demo, shots: Path | None) -> None:
     thread(page).get_by_role("button", name="Close").click()
     log = page.get_by_role("log", name="Messages in").locator("[data-ts]")
@@ -124,7 +155,7 @@ def read_audit_log_and_request_rollback(page: Page, demo: Demo, shots: Path | No
     )
     expect(log.last).to_contain_text("1 change")
     see_on_phone(page, shots, "4-audit-log", log.last)
-    ask(page, "/netdiag revert node-3")
+    ask(page, "/netdiag rollback node-3")
     page.get_by_role("button", name="Request a rollback on node-3").click()
     expect(log.last).to_contain_text(re.compile("Rollback requested.*4096 → 128.*View request"), timeout=SLOW)
     see_on_phone(page, shots, "5-undo", log.last)
@@ -149,10 +180,7 @@ def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: De
 
     open_thread(page)
     card = open_card(page)
-    card.get_by_role("button", name="Details").click()
-    whole = page.get_by_role("dialog", name="Details")
-    expect(whole).to_contain_text("service nginx restart")
-    whole.get_by_role("button", name="Back").click()
+    read_details(page, card)
 
     press(page, card, "Approve")
     expect(thread(page)).to_contain_text(f"{phrases.OWN_CHANGE}, so", timeout=SLOW)
@@ -181,6 +209,7 @@ def test_a_question_becomes_a_cure_that_the_kernel_confirms(page: Page, demo: De
     assert demo.overflows() == before, "the longer queue takes every client"
 
     read_audit_log_and_request_rollback(page, demo, shots)
+    read_what_happened(page)
     verdict = demo.netdiag("audit", "verify")
     assert verdict.returncode == 0, verdict.stdout + verdict.stderr
     again = demo.netdiag("run", "node-3", "listen-queue")
@@ -250,3 +279,18 @@ def test_a_stall_that_is_over_is_explained_and_stays_in_the_history(page: Page, 
         page.screenshot(path=shots / "8-history.png")
     history = json.loads(demo.netdiag("history", "node-2", "--measure", "listen-overflows", "--format", "json").stdout)
     assert any(mean > 0 for _, _, _, mean, _ in history["hosts"][0]["measures"][0]["points"])
+
+
+@pytest.mark.slow
+def test_a_sweep_posts_a_digest_with_a_fix_that_includes_the_restart(
+    page: Page, demo: Demo, shots: Path | None
+) -> None:
+    await_clients(demo, failing=True)
+    ask(page, "/netdiag sweep fleet now")
+    digest = page.get_by_role("log", name="Messages in").locator("[data-ts]").filter(has_text="Next run").first
+    expect(digest).to_contain_text("restart nginx", timeout=2 * SLOW)
+    digest.get_by_role("button", name="view thread").click()
+    expect(thread(page)).to_contain_text("service nginx restart", timeout=SLOW)
+    see_on_phone(page, shots, "digest", thread(page).locator("[data-ts]").first)
+    if shots:
+        shoot_thread(page, thread(page).locator("[data-ts]").first, shots / "sweep.png")

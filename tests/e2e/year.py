@@ -67,7 +67,7 @@ class Year:
         assert f"echo '{key} netdiag' >> " in said, "to be copied, so never wrapped"
         hosts = Path("inventory/hosts.yaml")
         hosts.write_text(hosts.read_text().replace("user: netdiag", "user: root"))  # the only one that is here
-        self.follow("setup.md", "netdiag run all", status=READ, told="web-3")
+        self.follow("setup.md", "netdiag diagnose all", status=READ, told="web-3")
         self.secrets.mkdir()
         (self.secrets / "slack-bot-token").write_text(self.chat.slack.bot_token)
         (self.secrets / "slack-app-token").write_text(self.chat.slack.app_token)

@@ -24,6 +24,7 @@ from bot.adapters.slack.inbound.queries import QueryCommands, ReadFaults, ReadHo
 from bot.adapters.slack.inbound.replies import Replies
 from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
 from bot.adapters.slack.inbound.timeline import ReadTimeline, TimelineCommand
+from bot.adapters.slack.inbound.waiting import report_queued_jobs
 from bot.adapters.slack.inbound.wishes import WishCommands
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.approver_notices import ApproverNotices
@@ -41,6 +42,7 @@ from bot.adapters.slack.session import CallObserver, clean_environment
 from bot.adapters.slack.socket_mode import SocketConnection
 from bot.adapters.slack.views import answers
 from bot.core.audit import ChainHead
+from bot.engine.audit_activity import read_activity
 from bot.engine.change.notices import NoticeService
 from bot.engine.comeback import Comeback, Pauses
 from bot.engine.lease import RENEWAL
@@ -121,7 +123,12 @@ class SlackFront:
     ) -> None:
         self._api, self._tuning, self._status = api, tuning or SlackTuning(), status
         name, parts = self._tuning.name, parts or SlackParts()
-        self._anchor = AuditAnchor(api, head, self._tuning.audit_channel)
+        self._anchor = AuditAnchor(
+            api,
+            head,
+            self._tuning.audit_channel,
+            activity=lambda after, last: read_activity(journal, after, last, clock.now()),
+        )
         find_user = notices.find_slack_id if notices else lambda _person: ""
         places = CardPlaces(api, journal, self._tuning.audit_channel, find_user, parts.channels)
         turns = Turns(journal, bot, lambda: self._inbox.list_peers())  # noqa: PLW0108 - the inbox is created last
@@ -315,6 +322,7 @@ class SlackFront:
                 for _ in range(many):
                     tasks.create_task(self._inbox.work(slow=slow))
             tasks.create_task(self._inbox.work_on_watches())
+            tasks.create_task(report_queued_jobs(self._api, self._inbox))
 
     async def _keep_resuming(self) -> None:
         while True:

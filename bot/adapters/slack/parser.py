@@ -19,6 +19,7 @@ from bot.adapters.slack.command_spec import CommandSpec
 from bot.adapters.slack.command_table import BY_NAME, COMMANDS, find_spec
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.phrasing.collectors import find_target
+from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS, find_help_topic
 from bot.adapters.slack.phrasing.patterns import is_topic, list_keywords, list_verbs, score_pattern
 from bot.adapters.slack.phrasing.sentence import Kind, Sentence, Token, read_sentence, split_reason
 from bot.adapters.slack.typed_names import Misread, ThreadSubject, TypedNames, UsageError, ask_for_name, clean_word
@@ -35,9 +36,11 @@ SHORT_COMMAND = 3
 """Up to this many words, an unknown word after a command's name is a mistake and not part of a sentence."""
 
 _OWN_NAME = re.compile(r"^[\s:,]*(?:[/@]?netdiag(?=[\s:,]|$)[\s:,]*)*", re.IGNORECASE)
+_DEFINITION = re.compile(r"(?:what(?: is|'?s) an?|define|explain|what does(?=.* mean\b)) (.+?)(?: mean)?[?.]*", re.I)
 _DIAGNOSE = BY_NAME["diagnose"]
 _KEYWORDS = frozenset().union(
     list_keywords(pattern for spec in COMMANDS for pattern in spec.keywords),
+    list_keywords(pattern for topic in HELP_TOPICS.values() for pattern in topic.keywords),
     filter(str.isalpha, BY_NAME),
     vocabulary.SHARED_WORDS,
 )
@@ -121,7 +124,8 @@ def _parse_sentence_instead(said: str, names: TypedNames, spec: CommandSpec, err
         raise
     except RequestError:
         raise error from None
-    is_mistyped = command.ignored and len(said.split()) <= SHORT_COMMAND and command.word is spec.word
+    is_terse = len(said.split()) <= SHORT_COMMAND and "'s " not in said  # a possessive makes it a sentence
+    is_mistyped = command.ignored and is_terse and command.word is spec.word
     if is_mistyped or (command.word is CommandWord.FORM and spec is not _DIAGNOSE):
         raise error
     if spec.changes_state and command.word in (CommandWord.SWEEPS, CommandWord.SILENCES):
@@ -132,6 +136,10 @@ def _parse_sentence_instead(said: str, names: TypedNames, spec: CommandSpec, err
 def _parse_sentence(said: str, names: TypedNames) -> Command:
     request, reason = split_reason(said)
     sentence = read_sentence(request, names, _VERBS, reason)
+    if topic := find_help_topic(sentence):
+        return Command(CommandWord.HELP, topic)
+    if (definition := _DEFINITION.fullmatch(said)) and not find_target(sentence) and not names.thread.target:
+        return Command(CommandWord.HELP, rest=definition[1])
     specs = _find_best(sentence, COMMANDS)
     if reason and not any(spec.changes_state for spec in specs):  # only a change has a reason
         sentence = read_sentence(f"{request}, {reason}", names, _VERBS)
@@ -244,7 +252,7 @@ def _offer_other_targets(spec: CommandSpec, sentence: Sentence) -> list[str]:
     """The command for some hosts if it names none, or else a diagnosis. A change gets no suggested host."""
     if spec.changes_state:
         return []
-    if find_target(sentence):
+    if find_target(sentence) and not any(map(is_url, sentence.values(Kind.ENDPOINT))):
         return _list_offers([(_DIAGNOSE, sentence)]) if spec is not _DIAGNOSE else []
     hosts = list(sentence.names.hosts)[:MAX_OFFERS]
     if not spec.arguments.single_host and sentence.names.find_target("all"):

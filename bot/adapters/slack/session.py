@@ -65,6 +65,7 @@ PATIENCE: Mapping[str, float] = {
     "apps.connections.open": 60,
     "auth.test": 60,
     "views.open": 2,  # the trigger of a form is valid for three seconds
+    "views.push": 2,
     "views.update": 2,
 }
 """Seconds after which a call is pointless. Other calls wait until Slack accepts them."""

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS
 from bot.adapters.slack.phrasing.sentence import split_reason
 from bot.adapters.slack.phrasing.vocabulary import PLACEHOLDERS
 from bot.adapters.slack.typed_audit import read_audit_filters
@@ -46,7 +47,8 @@ def parse_thread_command(word: CommandWord, text: str, names: TypedNames) -> Com
 
 
 def parse_help(word: CommandWord, text: str, names: TypedNames) -> Command:
-    return Command(word, "all") if text.lower() == "all" else parse_nothing(word, text, names)
+    topic = text.lower()
+    return Command(word, topic) if topic in ("all", *HELP_TOPICS) else parse_nothing(word, text, names)
 
 
 def parse_id(word: CommandWord, text: str, names: TypedNames) -> Command:

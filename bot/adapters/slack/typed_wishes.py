@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 
 from bot.adapters.slack.phrasing.vocabulary import PLACEHOLDERS, SYSCTL_NAMES
 from bot.adapters.slack.typed_names import TypedNames, ask_for_name, clean_word, quote_word
@@ -74,6 +75,10 @@ def read_typed_wish(known: WishVerb, text: str, names: TypedNames, split: Callab
         if not hosts:
             raise _ask_for_host(known, plain[0], text, names)
         raise RequestError(f'unexpected "{sanitize_text(plain[len(places)], 60)}": {known.usage}')
+    located = {clean_word(word) for before, word in pairwise(typed) if before.lower() in ("on", "from")}
+    place = next((word for word in plain if word in located and names.find_name(word)), "")
+    if place and located.isdisjoint(hosts):  # in "prune web-1 from lb-1", the host to change is lb-1
+        raise RequestError(f'unexpected "{sanitize_text(place, 60)}": {known.usage}')
     params = {**dict(zip(places, plain, strict=False)), **params}
     action, why = known.action or params.pop("action", ""), " ".join("".join(reason).split())
     return TypedWish(",".join(hosts) or names.thread.host, action, tuple(params.items()), why)

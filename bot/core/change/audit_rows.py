@@ -25,6 +25,13 @@ class AuditRow(NamedTuple):
     id: str
 
 
+class AuditActivity(NamedTuple):
+    """The changes that ended in a range of the audit log, and the number of runs that only read hosts."""
+
+    changes: tuple[AuditRow, ...] = ()
+    reads: int = 0
+
+
 def build_audit_row(record: ChangeRecord, outcome: str) -> AuditRow:
     change = record.change
     title = f"rollback: {label_steps(change)}" if change.reverts else label_steps(change)

@@ -132,7 +132,7 @@ def pods_exit_status(report: PodsReport) -> int:
 
 
 MANY_DESCRIPTORS = 100
-"""More descriptors of one kind are a problem. The playbook `socket-fds` has the same limit."""
+"""More descriptors of one kind are worth a note. The playbook `socket-fds` has the same limit."""
 FD_FILL_WARNING, FD_FILL_CRITICAL, QUEUE_FILL_WARNING = 0.85, 0.95, 0.8
 TINY_QUEUE = 16
 """Backlogs below this are small by design: one waiting client nearly fills them."""
@@ -164,11 +164,12 @@ _PROBLEM_RULES: tuple[tuple[Severity, Callable[[Mapping[str, Number]], bool], st
     (Severity.WARNING, lambda v: v["drops"] > v["overflows"], "{drops}/s dropped by listeners"),
     (Severity.CRITICAL, lambda v: v["fd_fill"] >= FD_FILL_CRITICAL, "descriptors at {fd_fill}"),
     (Severity.WARNING, lambda v: FD_FILL_WARNING <= v["fd_fill"] < FD_FILL_CRITICAL, "descriptors at {fd_fill}"),
-    (Severity.WARNING, lambda v: v["close_wait"] > MANY_DESCRIPTORS, "{close_wait} in CLOSE_WAIT"),
-    (Severity.WARNING, lambda v: v["detached"] > MANY_DESCRIPTORS, "{detached} closed but still held"),
+    # A busy server has such counts for a moment. Only a diagnosis checks whether the same sockets stay open.
+    (Severity.INFO, lambda v: v["close_wait"] > MANY_DESCRIPTORS, "{close_wait} in CLOSE_WAIT"),
+    (Severity.INFO, lambda v: v["detached"] > MANY_DESCRIPTORS, "{detached} closed but still held"),
     (Severity.WARNING, lambda v: _is_queue_nearly_full(v) and not v["overflows"], "accept queue {queue}/{queue_limit}"),
     (
-        Severity.WARNING,
+        Severity.INFO,
         lambda v: v["retransmits"] >= RETRANSMIT_RATE_WARNING and v["retransmit_share"] >= RETRANSMIT_SHARE_WARNING,
         "{retransmit_share} of segments retransmitted",
     ),

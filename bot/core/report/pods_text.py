@@ -92,10 +92,15 @@ def summarise_pods(host: HostPods) -> str:
         return f"could not be read: {host.failure.reason}"
     spaces = sum(row.kind == "namespace" for row in host.rows)
     pods = len({row.pod for row in host.rows if row.pod})
-    affected = sum(bool(row.hurts) for row in host.rows)
+    worst = [row.hurts[0].severity for row in host.rows if row.hurts]
+    noted = worst.count(Severity.INFO)
     parts = [format_count(spaces, "namespace")] + ([format_count(pods, "pod")] if pods else [])
     all_clear = "no problems" if host.known else "no problems found, but not everything was read"
-    return ", ".join([*parts, f"{affected} with problems" if affected else all_clear])
+    if affected := len(worst) - noted:
+        parts.append(f"{affected} with problems")
+    if noted:
+        parts.append(f"{noted} with high counts")
+    return ", ".join(parts if worst else [*parts, all_clear])
 
 
 def format_text_table(rows: Sequence[PodsRow]) -> tuple[str, ...]:

@@ -75,7 +75,8 @@ def restore_schedule(sweep: Sweep, text: str) -> Sweep | None:
 def describe_schedule(sweep: Sweep) -> str:
     if isinstance(sweep.when, IntervalSchedule):
         return f"every {format_exact_duration(sweep.when.seconds)}"
-    return f"{_describe_crontab(parse_crontab(sweep.when.text))} {sweep.zone}"
+    times = _describe_crontab(parse_crontab(sweep.when.text))
+    return times if times.startswith("every ") else f"{times} {sweep.zone}"
 
 
 def _describe_crontab(cron: Crontab) -> str:
@@ -89,7 +90,7 @@ def _describe_crontab(cron: Crontab) -> str:
         times = ", ".join(f"{hour:02}:{minute:02}" for hour in hours for minute in minutes)
         return f"{days or 'daily '}{times}"
     steps = {after - before for before, after in zip(minutes, (*minutes[1:], minutes[0] + 60), strict=True)}
-    if len(minutes) > 1 and len(steps) == 1 and minutes[0] == 0:
+    if len(minutes) > 1 and len(steps) == 1:
         return f"{days}every {format_exact_duration(60 * steps.pop())}"
     return f"{days}hourly at {', '.join(f':{minute:02}' for minute in minutes)}"
 

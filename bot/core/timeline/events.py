@@ -9,7 +9,9 @@ from itertools import groupby
 from operator import attrgetter
 
 from bot.core.alert.group import AlertGroup
-from bot.core.audit import AuditEvent, LogNames, format_command, write_sentence
+from bot.core.audit import AuditEvent, LogNames, format_command, name_change, write_sentence
+from bot.core.change.change import Change
+from bot.core.change.wording import label_steps
 from bot.core.faults.fault import ENDED_STAGES, Fault, FaultStage
 from bot.core.hosts.host import Host
 from bot.core.hosts.selector import selector_includes
@@ -31,6 +33,14 @@ class EventKind(StrEnum):
     CONFIG = "config"
     SILENCE = "silence"
     GAP = "gap"
+
+
+class Importance(StrEnum):
+    """Whether a short timeline shows an event. PROGRESS is shown only until its change has a later event."""
+
+    KEY = "key"
+    PROGRESS = "progress"
+    MINOR = "minor"
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +66,7 @@ class TimelineEvent:
     brief: str = ""
     """A shorter `text` for chat, without the ID of the change or the list of findings. Empty: `text` is short."""
     impact: str = ""
+    importance: Importance = Importance.KEY
 
 
 ALREADY = "already open: "
@@ -153,12 +164,24 @@ LOGGED_KINDS: Mapping[str, EventKind] = {
     ),
 }
 """The audit entries that appear in a timeline. The others concern netdiag itself."""
+_ABOUT_ALL_STEPS = frozenset({"ChangeProposed", "VoteCast", "ChangeApproved", "ChangeDenied", "EffectObserved"})
+"""The entries that, for the first step of a fix, concern the whole fix."""
 
 
 def tell_log(
-    events: Iterable[AuditEvent], hosts: Mapping[str, Host], names: LogNames, name_actor: Callable[[str], str]
+    events: Iterable[AuditEvent],
+    hosts: Mapping[str, Host],
+    names: LogNames,
+    name_actor: Callable[[str], str],
+    fixes: Sequence[Change] = (),
 ) -> Iterator[TimelineEvent]:
-    """The audit events that concern these hosts, except diagnoses by sweeps, whose findings appear as faults."""
+    """The audit events that concern these hosts, except diagnoses by sweeps, whose findings appear as faults.
+
+    `fixes` are the changes with several steps, which a short timeline shows as one.
+    """
+    later_steps = {step.change for fix in fixes for step in fix.later}
+    titles = {fix.id: name_change(label_steps(fix), fix.host if len(hosts) > 1 else "") for fix in fixes}
+    fix_names = replace(names, changes={**names.changes, **titles})
     told_changes: set[str] = set()
     same = Counter(names.changes.values())
     for event in events:
@@ -176,6 +199,8 @@ def tell_log(
             brief = (
                 replace(reported, data={**event.data, "hosts": statuses}) if kind is EventKind.DIAGNOSIS else reported
             )
+        if event.data.get("effect") == "resolved":  # the finding's own event has the same sentence
+            brief = replace(event, data={**event.data, "note": ""})
         ident = event.change or ""
         identify = ident not in told_changes or same[names.changes.get(ident, "")] > 1
         told_changes.add(ident)
@@ -185,13 +210,27 @@ def tell_log(
             kind=kind,
             what=event.kind,
             text=write_sentence(reported, names, name_actor, identify=identify),
-            brief=write_sentence(brief, names, name_actor, identify=False),
+            brief=write_sentence(
+                brief, fix_names if event.kind in _ABOUT_ALL_STEPS else names, name_actor, identify=False
+            ),
+            importance=_rate_entry(event, later_steps),
             hosts=there,
             who=event.actor,
             change=event.change or "",
             run=str(event.data.get("run") or ""),
             commands=tuple(map(format_command, steps if isinstance(steps, list | tuple) else ())),
         )
+
+
+def _rate_entry(event: AuditEvent, later_steps: Collection[str]) -> Importance:
+    if event.kind == "HostsRead" and event.data.get("view") not in (None, "path"):
+        return Importance.MINOR
+    if event.kind == "ChangeReplaced" or (event.change in later_steps and event.kind in _ABOUT_ALL_STEPS):
+        return Importance.MINOR
+    is_applied = event.kind == "ChangeSettled" and event.data.get("state") == "done"
+    if is_applied or event.kind in ("ChangeProposed", "IntentWritten", "ClaimReleased"):
+        return Importance.PROGRESS
+    return Importance.KEY
 
 
 def _concerned_hosts(event: AuditEvent, hosts: Mapping[str, Host]) -> tuple[str, ...] | None:
@@ -207,10 +246,14 @@ def _concerned_hosts(event: AuditEvent, hosts: Mapping[str, Host]) -> tuple[str,
 
 
 def list_config_events(host: str, changes: Iterable[ConfigChange], until: datetime) -> Iterator[TimelineEvent]:
-    for at, found in groupby(changes, key=lambda change: change.at):
+    for at, group in groupby(changes, key=lambda change: change.at):
         if at <= until:
+            found = list(group)
+            importance = Importance.MINOR if all(change.by for change in found) else Importance.KEY
             text = format_first_names([change.text for change in found], MAX_CHANGES)
-            yield TimelineEvent(at, EventKind.CONFIG, "changed", f"configuration changed: {text}", (host,))
+            yield TimelineEvent(
+                at, EventKind.CONFIG, "changed", f"configuration changed: {text}", (host,), importance=importance
+            )
 
 
 def tell_gaps(runs: Iterable[SweepRun], until: datetime) -> Iterator[TimelineEvent]:

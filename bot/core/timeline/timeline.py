@@ -43,7 +43,7 @@ class Timeline:
 
 def parse_moment(text: str, now: datetime) -> datetime:
     """Parse `2h` (ago), `15:44` (the last one) or `2030-05-13 15:44`; the default zone is UTC. Raises RequestError."""
-    said = text.strip()
+    said = "00:00" if text.strip().lower() == "today" else text.strip()
     if clock := _CLOCK.fullmatch(said):
         today = now.astimezone(UTC).replace(hour=int(clock[1]), minute=int(clock[2]), second=0, microsecond=0)
         return today if today <= now else today - timedelta(days=1)

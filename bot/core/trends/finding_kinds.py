@@ -34,6 +34,7 @@ def make_trend_finding(
     evidence: Mapping[str, Any],
     playbook: str = "",
     explained_by: str | None = None,
+    harm: str = "",
 ) -> Finding:
     book = playbook or PLAYBOOK_NAMES[name]
     return Finding(
@@ -41,6 +42,7 @@ def make_trend_finding(
         playbook=book,
         severity=severity,
         title=title,
+        harm=sanitize_text(harm, _MAX_SUMMARY),
         scope=clean_values(scope),
         summary=sanitize_text(summary, _MAX_SUMMARY),
         cause=sanitize_text(cause, _MAX_CAUSE),

@@ -61,6 +61,7 @@ def _limit_ahead_finding(host: HostReport, measure: Measure, limit: float, seen:
     return make_trend_finding(
         LIMIT,
         host.host,
+        harm=f"approaching the limit for {_measure_name(measure)}",
         title="Approaching a limit",
         severity=severity,
         playbook=measure.playbook,
@@ -92,6 +93,7 @@ def _limit_reached_finding(host: HostReport, measure: Measure, limit: float) -> 
     return make_trend_finding(
         LIMIT,
         host.host,
+        harm=f"reached the limit for {_measure_name(measure)}",
         title="Limit reached",
         severity=Severity.CRITICAL,
         playbook=measure.playbook,

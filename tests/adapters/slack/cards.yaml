@@ -312,7 +312,7 @@ cards:
       *Rollback: *put the server back. Automatic if a step fails or the host is unreachable for 20 s.
       *Does not fix: *a saved table that is loaded at boot brings it back.
       [Approve (Run this now? lb-1: net.core.somaxconn 128 → 4096. Medium risk: connections through the other server are not touched. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
-      Needs 1 approval from net-oncall · expires 09:30, on a day · requested by dave's sweep nightly
+      Needs 1 approval from net-oncall · expires 09:30, on a day · requested by the nightly sweep (owner: dave)
   halted:
     around: {asked: [[bob, U0BOB]], switch: {why: bad rollout, by: alice, at: "2030-05-13T08:58:00Z"}}
     says: |

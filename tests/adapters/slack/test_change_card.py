@@ -25,6 +25,7 @@ from bot.adapters.slack.views.change_card import (
     build_change_card,
 )
 from bot.adapters.slack.views.change_details import build_change_details, format_command
+from bot.adapters.slack.views.change_summary import build_change_summary
 from bot.blockkit import find_violations
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
 from bot.core.change.change import Change, HostCheck, Undo
@@ -62,7 +63,7 @@ def test_the_card_says_what_is_the_case_in_each_moment(name: str) -> None:
     snapshots.check_entry(CARDS_FILE, ["cards", name, "says"], case.says, read_message(message))
     snapshots.check_entry(CARDS_FILE, ["cards", name, "note"], case.note, read_note(case))
     assert len(message.text) <= NOTIFICATION_MAX
-    for view in (message.body(), build_change_details(case.record)):
+    for view in (message.body(), build_change_details(case.record), build_change_summary(case.record, "token")):
         assert find_violations(view) == []
         assert [fault for fault in markup_left("", view, PEOPLE) if not OWN.search(fault)] == []
 
@@ -242,3 +243,13 @@ def test_a_shown_command_reads_back_as_exactly_what_runs(argv: tuple[str, ...]) 
     text = format_command(argv)
     plain = all(" " <= char <= "~" for word in argv for char in word)
     assert (tuple(shlex.split(text)) if plain else tuple(json.loads(text))) == argv
+
+
+def test_details_describes_a_long_command_and_the_full_program_shows_it() -> None:
+    script = "sleep 1; " * 30
+    fields = {"steps": (("sh", "-c", script),), "told": ("Waits for 30 s.",)}
+    waiting = record(change(plan=plan().model_copy(update=fields)))
+    details = words(build_change_summary(waiting, "token"))
+    assert "Waits for 30 s." in details
+    assert script not in details
+    assert script in words(build_change_details(waiting))

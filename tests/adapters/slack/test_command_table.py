@@ -4,14 +4,17 @@ import asyncio
 import re
 import shutil
 from collections.abc import AsyncIterator
+from fnmatch import fnmatchcase
 from pathlib import Path
 
 import pytest
 import pytest_asyncio
+import yaml
 
 from bot.adapters.slack.command_spec import Access, CommandSpec
 from bot.adapters.slack.command_table import COMMANDS, find_spec
 from bot.adapters.slack.parser import parse_command
+from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS
 from bot.app import open_app
 from bot.app.serve import run_bot
 from bot.settings import load_settings
@@ -23,6 +26,26 @@ from tests.fakes.notifications import said
 
 NAMED = [spec for spec in COMMANDS if spec.name]
 REQUESTS = outcomes.read_requests(Path(__file__).with_name("requests.txt"))
+NEW_USER_REQUESTS = yaml.safe_load(Path(__file__).with_name("new_user_requests.yaml").read_text("utf-8"))
+
+
+@pytest.mark.parametrize("case", NEW_USER_REQUESTS, ids=lambda case: case["text"])
+def test_a_new_user_gets_the_intended_command_or_its_button(case: dict[str, str]) -> None:
+    kind, _, command = outcomes.describe_outcome(case["text"]).partition(": ")
+    assert kind != "change", "a sentence never changes anything without a confirmation"
+    if kind == "button":
+        kind, _, command = outcomes.describe_outcome(command).partition(": ")
+    if "command" in case:
+        assert fnmatchcase(command, case["command"]), case["intent"]
+    else:
+        assert kind == "run"
+
+
+@pytest.mark.parametrize("name", HELP_TOPICS)
+def test_a_help_topic_names_a_real_page_and_command(name: str) -> None:
+    topic = HELP_TOPICS[name]
+    assert (Path(__file__).parents[3] / "docs" / f"{topic.page}.md").is_file()
+    assert outcomes.describe_outcome(topic.command) == f"run: {topic.command}"
 
 
 @pytest.mark.parametrize(("text", "expected"), REQUESTS, ids=[text for text, _ in REQUESTS])
@@ -85,7 +108,23 @@ async def test_a_command_admits_exactly_the_users_of_its_access_level(slack: Loc
         listed = await find_answer(slack, "bob", "silences")
         text = text.format(id=re.findall(r"\bs[0-9a-f]{6}\b", listed)[0])
     answers = {user: await find_answer(slack, user, text) for user in ("dave", "carol", "bob")}
+    # A timeline's events quote the refusals of earlier commands.
+    answers = {user: answer.partition(" Events ")[0] for user, answer in answers.items()}
     refusals = ("guest", "access policy", "approver")
     admitted = {user for user, answer in answers.items() if not any(word in answer for word in refusals)}
     expected = {Access.GUEST: {"dave", "carol", "bob"}, Access.MEMBER: {"carol", "bob"}}.get(spec.access, {"bob"})
     assert admitted == expected, answers
+
+
+@pytest.mark.asyncio(loop_scope="module")
+@pytest.mark.parametrize(
+    ("text", "answer"),
+    [
+        ("what is a martian?", "netdiag manual impossible-sources"),
+        ("verify the audit log", "netdiag audit verify"),
+        ("history web-1 oom", "History of oom findings on web-1"),
+        ("history web-1 somaxcon", "did you mean"),
+    ],
+)
+async def test_the_usual_terms_are_answered(slack: LocalSlack, text: str, answer: str) -> None:
+    assert answer in await find_answer(slack, "bob", text)

@@ -190,7 +190,10 @@ def test_an_expected_problem_that_a_later_sweep_misses_is_not_called_resolved() 
 
 
 QUIET = {
-    "all well": (digest(quiet=True, hosts={Status.OK: 200}), "Sweep nightly: 200 of 200 hosts healthy, nothing new."),
+    "all well": (
+        digest(quiet=True, hosts={Status.OK: 200}),
+        "200 of 200 hosts healthy in the nightly sweep, nothing new.",
+    ),
     "open": (digest(quiet=True, open=(still(),)), "Still open for 3 d: node-5, node-6, Reverse path filter is strict."),
     "unknown": (digest(quiet=True, hosts={Status.OK: 1, Status.UNKNOWN: 2}), "2 hosts are unknown."),
     "suppressed": (digest(quiet=True, held=FULL.held), "Suppressed: 3 findings (worst: critical), silenced by alice"),

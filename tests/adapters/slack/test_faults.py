@@ -335,7 +335,7 @@ async def test_the_signed_head_is_anchored_after_a_change_and_reads_back(slack: 
         assert await front._anchor.post()
         await api.close()
     [posted] = slack.messages("#netdiag-audit")
-    assert find_anchors(json.loads(json.dumps(posted.blocks))[0]["elements"][-1]["elements"][0]["text"]) == (head,)
+    assert find_anchors(json.dumps(posted.blocks)) == (head,)
 
 
 async def standing_of(slack: LocalSlack, key: str, groups: tuple[str, ...] = ()) -> Standing:

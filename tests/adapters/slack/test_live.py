@@ -335,7 +335,7 @@ async def test_a_table_of_pods_is_a_parent_message_and_a_table_in_its_thread(bot
     assert (await bot.slack.command("alice", "#netops", "/netdiag node-3 pods")).ok
     await bot.slack.until(lambda: any("400 in CLOSE_WAIT" in read(one) for one in bot.slack.messages("#netops")))
     [parent] = bot.slack.messages("#netops")
-    assert parent.text.startswith("▲ pods on node-3")
+    assert parent.text.startswith("Pods on node-3")
     await bot.slack.until(lambda: len(bot.slack.thread("#netops", parent.ts)) > 0)
     reply = bot.slack.thread("#netops", parent.ts)[-1]
     assert [block["type"] for block in reply.blocks].count("table") == 1
@@ -526,7 +526,9 @@ async def test_commands_and_checks_open_as_a_view_and_the_card_follows_the_kill_
     _, card = await asked(bot)
     assert (await bot.slack.click("carol", "#netops", card.ts, "change.details")).ok
     await bot.slack.until(lambda: bot.slack.views("carol"))
-    shown = json.dumps(join_runs(bot.slack.views("carol")[0].blocks))
+    await bot.slack.click_view("carol", "change.program")
+    await bot.slack.until(lambda: len(bot.slack.views("carol")) == 2)
+    shown = json.dumps(join_runs(bot.slack.views("carol")[-1].blocks))
     assert "sysctl -n net.core.somaxconn" in shown
     assert bot.journal.records["c10aaaa"].digest in shown
     await bot.desk.halt(Standing(Actor("slack", "T0LOCAL:U0BOB")), "bad rollout")
@@ -816,3 +818,17 @@ async def test_a_bot_that_waits_for_slack_can_be_stopped() -> None:
             await front.run(stop)
         with pytest.raises(Unavailable, match="not connected to Slack"):  # an approval must not be lost by that
             await directory.standing("slack:T0LOCAL:U0BOB")
+
+
+async def test_a_command_without_a_free_worker_is_reported_once(
+    slack: LocalSlack, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("bot.adapters.slack.inbound.waiting.QUEUE_INTERVAL", 0.02)
+    clock = FakeClock()
+    bot = make(slack, MemoryJournal(clock), clock, runs_at_once=0)
+    await bot.start()
+    await slack.command("alice", "#netops", "/netdiag node-3")
+    await slack.until(lambda: slack.ephemerals("alice"))
+    await bot.end()  # waits a second for the job, which is 50 more checks of the queue
+    [notice] = slack.ephemerals("alice")
+    assert "Waiting for earlier requests" in notice.text

@@ -119,3 +119,15 @@ def test_long_content_is_truncated_to_fit_an_edit(filler: str) -> None:
     assert len(text.encode()) <= UPDATE_TEXT_MAX
     assert text.endswith(f"(truncated)\n{FENCE}\n{EXPLANATION}")
     assert not re.search("&(?!amp;|lt;)", text)
+
+
+async def test_the_error_for_a_slash_command_is_readable_without_blocks(slack: LocalSlack) -> None:
+    clock = FakeClock()
+    bot = make(slack, MemoryJournal(clock), clock)
+    await bot.start()
+    assert (await slack.command("alice", "#netops", "/netdiag frobnicate node-3")).ok
+    await slack.until(lambda: slack.ephemerals("alice"))
+    [shown] = slack.ephemerals("alice")
+    assert "is not a command" in shown.text
+    assert EXPLANATION in shown.text
+    await bot.end()

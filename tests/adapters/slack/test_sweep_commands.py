@@ -80,7 +80,7 @@ def buttons(thread: tuple[StoredMessage, ...]) -> list[StoredMessage]:
 async def test_a_fault_is_found_told_cured_by_a_click_and_told_as_resolved(team: Team) -> None:
     assert (await team.sweep()).phase is RunPhase.TOLD
     (root,) = team.slack.messages("#netops")
-    assert re.match(r"Sweep \S+: 0 of 1 host healthy node-3: it serves an old value New, critical", said(root))
+    assert re.match(r"0 of 1 host healthy in the \S+ sweep node-3: it serves an old value New, critical", said(root))
     await team.slack.until(lambda: buttons(team.thread(root)))
     thread = team.thread(root)
     assert [team.slack.desk.world.files[name].mimetype for name in thread[0].files] == ["image/png"]
@@ -121,7 +121,7 @@ async def test_what_slack_did_not_take_is_told_later_with_its_card_and_once(team
     for _ in range(2):
         assert (await team.fleet.sweeper.retell(SWEEP, judged)).phase is RunPhase.TOLD
     (root,) = team.slack.messages("#netops")
-    assert re.match(r"Sweep \S+: 0 of 1 host healthy node-3: it serves an old value New, critical", said(root))
+    assert re.match(r"0 of 1 host healthy in the \S+ sweep node-3: it serves an old value New, critical", said(root))
     await team.slack.until(lambda: buttons(team.thread(root)))
     assert len(buttons(team.thread(root))) == 1
 

@@ -57,7 +57,7 @@ async def told(bot: Bot, **more: Any) -> bool:
 async def test_one_message_goes_from_the_first_host_to_the_digest(bot: Bot) -> None:
     receipt = await herald(bot).begin(SWEEP, "r1", KEY, START)
     assert receipt is not None
-    assert "0 of 3 hosts have answered" in shown(bot)[0]
+    assert "0 of 3 hosts checked so far" in shown(bot)[0]
     assert await told(bot, digest=digest(items=(item(severity=Severity.WARNING),)))
     (message,) = bot.slack.messages("#netops")
     assert message.ts == receipt.ts
@@ -392,9 +392,9 @@ def desks(bot: Bot) -> tuple[FakeSweeps, FakeSilences]:
     [
         ("sweeps", "every 1 h. "),
         ("sweep nightly now", "Running sweep nightly."),
-        ("sweep nightly pause 2h the router's move", "Sweep nightly is paused until"),
+        ("sweep nightly pause 2h the router's move", "The nightly sweep is paused until"),
         ("sweep nightly pause for 2h because of the move", "of the move"),
-        ("sweep nightly resume", "Sweep nightly has resumed."),
+        ("sweep nightly resume", "The nightly sweep has resumed."),
         ("sweep nigtly now", 'no sweep "nigtly"; did you mean "nightly"?'),
         ("sweep nightly", phrases.error_of(parse_command, "sweep nightly", ())),
         ("sweep", "every 1 h. "),
@@ -451,11 +451,11 @@ async def test_a_long_timeline_comes_in_short_and_whole_as_a_file(
     await bot.slack.command("alice", "#netops", "/netdiag timeline node-3 2h")
     await bot.slack.until(lambda: bot.slack.messages("#netops"))
     answer = said(bot.slack.ephemerals("alice")[-1])
-    assert answer.startswith("node-3: no open faults")
+    assert answer.startswith("node-3: no open findings")
     assert "2h event 19" in answer
     assert "2h event 7" not in answer
     assert "c0ffee" not in answer, "nobody types the id of a change in Slack"
-    assert "8 earlier events: see the file" in answer
+    assert "8 more events: see the file" in answer
     (message,) = bot.slack.messages("#netops")
     assert b"2h event 4 at" in bot.slack.file(message.files[0])
 

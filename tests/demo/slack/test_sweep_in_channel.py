@@ -106,7 +106,7 @@ async def test_a_digest_with_its_pictures_is_read_its_card_approved_and_a_findin
 ) -> None:
     await told(bot)
     digest = page.get_by_role("log", name="Messages in").locator("[data-ts]").filter(has_text="Fleet every 15 min").last
-    await expect(digest.get_by_role("heading")).to_have_text(re.compile(r"Sweep \S+: \d+ of 200 hosts healthy"))
+    await expect(digest.get_by_role("heading")).to_have_text(re.compile(r"\d+ of 200 hosts healthy in the \S+ sweep"))
     await expect(digest).to_contain_text("node-3: nginx is dropping about 40 connections/s")
     if shots and (desktop := page.viewport_size):
         await page.set_viewport_size({"width": 390, "height": 844})

@@ -333,3 +333,8 @@ def test_the_terminal_tells_it_and_exits_by_what_is_unknown(tmp_path: Path) -> N
     assert PodsReport.model_validate_json(done.stdout).hosts[0].rows[0].values["queue"] == 129
     done = subprocess.run(words, capture_output=True, text=True, timeout=60, check=False)
     assert "129/128" in done.stdout
+
+
+def test_counts_that_a_healthy_busy_server_can_have_are_not_warnings() -> None:
+    found = find_row_problems({"close_wait": 300, "detached": 300, "retransmits": 2.0, "retransmit_share": 0.1})
+    assert [problem.severity for problem in found] == ["info"] * 3

@@ -149,7 +149,7 @@ def _build_row(status: ChangeStatus) -> AuditRow:
 
 
 def _parse_time(text: str, now: datetime) -> datetime | None:
-    return parse_moment("00:00" if text.lower() == "today" else text, now) if text else None
+    return parse_moment(text, now) if text else None
 
 
 def _at(row: AuditRow) -> datetime:

@@ -125,6 +125,8 @@ class Inbox:
         self._mine: dict[str, datetime | None] = {}
         """The jobs of this process, each with the last time it was seen on the stored list, or None once done."""
         self._begun = False
+        self.queued: dict[str, Job] = {}
+        """The jobs that no worker has started yet, by key."""
 
     @property
     def waiting(self) -> int:
@@ -179,6 +181,7 @@ class Inbox:
 
     def go(self, job: Job) -> None:
         queue = self._watches if job.kind == WATCH else self._lanes[job.kind in self._slow]
+        self.queued[job.key] = job
         queue.put_nowait(job)
 
     async def recover(self) -> list[Job]:
@@ -251,6 +254,7 @@ class Inbox:
 
     async def _complete(self, job: Job, *, slow: bool) -> None:
         self._held[slow] -= 1
+        self.queued.pop(job.key, None)
         async with (
             asyncio.TaskGroup() as tasks
         ):  # a job that fails while being cancelled must not hide the cancellation

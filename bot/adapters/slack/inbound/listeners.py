@@ -27,7 +27,7 @@ from bot.adapters.slack.inbound.run_buttons import CardListeners, RunButtons
 from bot.adapters.slack.inbound.thread_subject import find_subject
 from bot.adapters.slack.inbound.wish_form import WishForms
 from bot.adapters.slack.outbound.api import SlackApi
-from bot.adapters.slack.outbound.reply_to import RequestOrigin, to_body
+from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
 from bot.adapters.slack.parser import parse_command
 from bot.adapters.slack.syntax import ask_for_path
 from bot.adapters.slack.typed_names import Misread, ThreadSubject
@@ -108,11 +108,16 @@ class SlackListeners:
                 await WishForms(self.modals).show(trigger, where, command)
                 return
         except RequestError as error:
-            await _acknowledge_privately(ack, answers.ask_back(**self._explain(error)))
+            await self._refuse(ack, where, answers.ask_back(**self._explain(error)), trigger)
             return
         job = Job(inbox_kind(command), f"trigger:{trigger}", to_body(where, command))
         if refusal := await accept_job(self.api, self.inbox, job, ack):
-            await _acknowledge_privately(ack, answers.short_answer(refusal))
+            await self._refuse(ack, where, answers.short_answer(refusal), trigger)
+
+    async def _refuse(self, ack: Ack, where: RequestOrigin, message: Message, trigger: str) -> None:
+        """Answer separately: an acknowledgment gets no response, so a rejection of its blocks would go unnoticed."""
+        await ack()
+        await send_answer(self.api, where, message, key=f"say:{trigger}")
 
     async def store_mention(self, body: Body, context: dict[str, Any], next_: Callable[[], Awaitable[Any]]) -> None:
         """Store a mention before bolt acknowledges it. If that takes too long, Slack simply resends the event."""
@@ -263,7 +268,3 @@ def _confirm_edit(command: Command) -> None:
 def _answer_beside(click: clicks.Click) -> clicks.Click:
     """Reply next to the button's message. Slack reports a message with replies as part of its own thread."""
     return replace(click, thread="" if click.thread == click.ts else click.thread)
-
-
-async def _acknowledge_privately(ack: Ack, message: Message) -> None:
-    await ack(text=message.text, blocks=list(message.blocks), response_type="ephemeral")

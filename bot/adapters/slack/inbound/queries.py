@@ -11,6 +11,7 @@ from bot.adapters.slack.inbound.dispatch import answer_directly, origin_of
 from bot.adapters.slack.inbound.sweep_commands import SlackSweepCommands
 from bot.adapters.slack.outbound.approver_notices import ApproverNotices
 from bot.adapters.slack.outbound.audit_anchor import ReadHead
+from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS
 from bot.adapters.slack.views import answers, halt, home
 from bot.adapters.slack.views import hosts as inventory_list
 from bot.adapters.slack.views.blocks import Message
@@ -40,6 +41,7 @@ ReadHostStates = Callable[[Sequence[str]], Awaitable[Mapping[str, HostState]]]
 """Returns the last known states of hosts. Raises JournalDown."""
 
 SEARCHED_ENTRIES = 3_000
+SEARCHED_CHANGES = 500
 
 
 @dataclass(slots=True)
@@ -61,11 +63,15 @@ class QueryCommands:
 
     async def answer(self, command: Command, actor: Actor) -> Message:
         if command.word is CommandWord.HISTORY:  # its handler also posts a chart
-            return await self.show_history(command.target, actor)
+            return await self.show_history(command.target, actor, command.rest)
         return await answer_directly(command, origin_of(actor), queries=self)
 
-    async def show_help(self, *, full: bool) -> Message:
-        return answers.help_message(self.name, full=full)
+    async def show_help(self, command: Command) -> Message:
+        if command.rest:
+            return answers.list_finding_pages(self.catalog.findings().search(command.rest))
+        if command.target in HELP_TOPICS:
+            return answers.topic_message(HELP_TOPICS[command.target])
+        return answers.help_message(self.name, full=bool(command.target))
 
     async def offer_form(self, command: Command) -> Message:
         return answers.ask_for_target(self.name, command)
@@ -151,15 +157,25 @@ class QueryCommands:
         own = {record.change.id for record in pending if await self.notices.service.awaits(record, actor.key)}
         return own, {record.change.id: await self.notices.find_link(record.change.id) for record in pending}
 
-    async def show_history(self, target: str, actor: Actor) -> Message:
+    async def show_history(self, target: str, actor: Actor, finding: str = "") -> Message:
+        """`finding` is an ID or keyword. Raises RequestError if it matches no finding."""
         runs, now = await self._find_runs(host=target), self.clock.now()
-        records = await self.journal.list(host=target, limit=answers.MAX_ROWS)
+        records = await self.journal.list(host=target, limit=SEARCHED_CHANGES if finding else answers.MAX_ROWS)
         event = AuditEvent("LogRead", actor.key, format_timestamp(now), None, {"what": f"the history of {target}"})
         with suppress(JournalDown):  # a full disk must stop changes but not reading
             await self.journal.append([event])
         stored = await self.history.events([target], since=now - LOOK_BACK) if self.history else {}
+        events = drop_repeats(stored.get(target, ()))
+        subject = target
+        if finding:
+            wanted = self.catalog.findings().require(finding).ids
+            subject = f"{finding} findings on {target}"
+            runs = [replace(run, findings=tuple(sorted(wanted.intersection(run.findings)))) for run in runs]
+            runs = [run for run in runs if run.findings]
+            records = [record for record in records if record.change.finding in wanted]
+            events = [one for one in events if one.id in wanted]
         related = await read_related(self.journal, records)
-        return answers.history_message(target, runs, records, now, related, events=drop_repeats(stored.get(target, ())))
+        return answers.history_message(subject, runs, records, now, related, events=events)
 
     async def _find_runs(self, actor: str = "", host: str = "") -> list[answers.PastRun]:
         """Find runs in the newest part of the log, newest first: those of `actor`, or the results for `host` only."""

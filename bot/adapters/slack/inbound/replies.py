@@ -75,9 +75,10 @@ class Replies:
 
     async def show_history(self, request: CommandRequest) -> None:
         where, host = request.where, request.command.target
-        message = await self.queries.show_history(host, where.actor)
+        message = await self.queries.show_history(host, where.actor, request.command.rest)
         await send_answer(self.api, where, message, key=f"ask:{request.job.key}")
-        await self.pictures.show(where, host, request.job.key)
+        if not request.command.rest:  # the chart covers all findings
+            await self.pictures.show(where, host, request.job.key)
 
     async def send_text(self, job: Job) -> None:
         back = job.body.get("back")

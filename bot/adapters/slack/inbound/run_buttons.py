@@ -21,6 +21,7 @@ from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import File
 from bot.adapters.slack.views.change_card import DETAILS
 from bot.adapters.slack.views.change_details import build_change_details
+from bot.adapters.slack.views.change_summary import FULL_PROGRAM, build_change_summary
 from bot.adapters.slack.views.report import SHOW_EVIDENCE
 from bot.core.errors import RequestError
 from bot.core.report.order import sort_worst_first
@@ -130,6 +131,7 @@ class CardListeners:
 
     def attach(self, app: AsyncApp) -> None:
         app.action(DETAILS)(self.show_details)
+        app.action(FULL_PROGRAM)(self.show_details)
 
     async def show_details(self, ack: Ack, body: Body) -> None:
         """Open the modal directly instead of through the inbox, because Slack's trigger expires in three seconds."""
@@ -141,8 +143,11 @@ class CardListeners:
                 said = short_answer(
                     "Slack could not open the details.", f"Try again, or run: netdiag changes show {record.change.id}"
                 )
-                view = build_change_details(record)
-                await self.api.client.views_open(trigger_id=str(body.get("trigger_id", "")), view=view)
+                trigger = str(body.get("trigger_id", ""))
+                if click.action == FULL_PROGRAM:
+                    await self.api.client.views_push(trigger_id=trigger, view=build_change_details(record))
+                else:
+                    await self.api.client.views_open(trigger_id=trigger, view=build_change_summary(record, click.token))
                 return
         except JournalDown:
             log.exception("slack.details.unread")

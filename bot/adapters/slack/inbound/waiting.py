@@ -1,11 +1,14 @@
-"""Tells a requester what a slow command is waiting for."""
+"""Tells a requester what a queued or slow command is waiting for."""
 
 import asyncio
 from collections.abc import Awaitable
 from typing import TypeVar
 
+from bot.adapters.slack.command_spec import JobKind
+from bot.adapters.slack.inbound.inbox import Inbox
 from bot.adapters.slack.outbound.api import SlackApi
-from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer
+from bot.adapters.slack.outbound.polling import poll
+from bot.adapters.slack.outbound.reply_to import RequestOrigin, from_body, send_answer
 from bot.adapters.slack.views.answers import short_answer
 
 T = TypeVar("T")
@@ -13,6 +16,26 @@ QUERY_DELAY = 3.0
 """Seconds after which a command that normally answers at once reports that it is waiting."""
 HOST_DELAY = 1.0
 """Seconds after which a change request reports that it is reading the host."""
+QUEUE_INTERVAL = 1.5
+"""Seconds between checks of the queue. A command that is in it twice in a row is reported."""
+
+
+async def report_queued_jobs(api: SlackApi, inbox: Inbox) -> None:
+    """Notify each requester once if their command is waiting for a worker. Runs until cancelled."""
+    seen: set[str] = set()
+    reported: set[str] = set()
+    message = short_answer("Request received. Waiting for earlier requests to finish.", "It will start automatically.")
+
+    async def report() -> None:
+        nonlocal seen
+        for key in seen - reported:
+            if job := inbox.queued.get(key):
+                reported.add(key)
+                await send_answer(api, from_body(job.body)[0], message, key=f"queued:{key}")
+        seen = {key for key, job in inbox.queued.items() if job.kind in tuple(JobKind)}
+        reported.intersection_update(seen)
+
+    await poll("queue", report, lambda: QUEUE_INTERVAL, failed="slack.queue.unreported")
 
 
 async def report_wait(

@@ -4,17 +4,21 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
+from time import monotonic
 
 import structlog
 
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.polling import poll
-from bot.adapters.slack.views import answers
+from bot.adapters.slack.views.change_lists import build_checkpoint_message
 from bot.core.audit import ChainHead
+from bot.core.change.audit_rows import AuditActivity
 from bot.engine.ports.store import JournalDown
 
 ReadHead = Callable[[], Awaitable[ChainHead | None]]
+ReadActivity = Callable[[int, int], Awaitable[AuditActivity]]
+"""Summarizes the entries after the first sequence number, up to the second. Raises JournalDown."""
 
 
 log = structlog.get_logger()
@@ -35,37 +39,48 @@ class AuditAnchor:
     every: float = POST_INTERVAL
     _wanted: asyncio.Event = field(default_factory=asyncio.Event)
     _posted: int = 0
+    activity: ReadActivity | None = None
+    _summarized: int = 0
+    """The last entry that a post has covered, or the end of the log when the bot started."""
 
     def want(self) -> None:
-        """Request a post soon, because a change has ended."""
+        """Request a post soon, if a change has ended."""
         self._wanted.set()
 
     async def run(self) -> None:
-        with suppress(TimeoutError):  # a restart alone is no reason to post
-            async with asyncio.timeout(self.every):
-                await self._wanted.wait()
-        delay = self.every
+        with suppress(JournalDown):  # the first post then summarizes the whole log
+            head = await self.head()
+            self._summarized = head.seq if head else 0
+        due = monotonic() + self.every  # a restart alone is no reason to post
 
         async def update() -> None:
-            nonlocal delay
-            delay = self.every if await self.post() else RETRY_DELAY
+            nonlocal due
+            is_due = monotonic() >= due
+            if is_due:
+                due = monotonic() + self.every
+            if not await self.post(only_changes=not is_due):
+                due = monotonic() + RETRY_DELAY
 
-        await poll("anchor", update, lambda: delay, failed="slack.anchor.failed", wake=self._wanted)
+        await poll("anchor", update, lambda: due - monotonic(), failed="slack.anchor.failed", wake=self._wanted)
 
-    async def post(self) -> bool:
+    async def post(self, *, only_changes: bool = False) -> bool:
         """Post the checkpoint if it is new. Returns False if Slack or the store is unavailable."""
         try:
             head = await self.head()
+            if head is None or head.seq == self._posted:
+                return True
+            activity = await self.activity(self._summarized, head.seq) if self.activity else AuditActivity()
         except JournalDown as error:
             log.warning("slack.anchor.lost", fault=str(error))
             return False
-        if head is None or head.seq == self._posted:
+        if only_changes and self.activity and not activity.changes:
             return True
-        message = answers.fixed_width_answer(f"Audit log checkpoint {head.seq}", [head.line()])
+        message = build_checkpoint_message(head, activity)
         try:
             await self.api.post(self.channel, message, key=f"head:{head.epoch}:{head.seq}")
         except CALL_ERRORS as error:
             log.warning("slack.anchor.lost", seq=head.seq, fault=error_code(error))
             return False
         self._posted = head.seq
+        self._summarized = head.seq
         return True

@@ -50,6 +50,7 @@ PER_MINUTE: Mapping[str, int] = {
     "users.info": 100,
     "views.open": 100,
     "views.publish": 100,
+    "views.push": 100,
     "views.update": 100,
 }
 """The calls per minute that Slack's rate limit tiers allow. The bot rarely calls other methods."""

@@ -1,6 +1,7 @@
 """Collects a command's arguments from a sentence by their types, and writes them in the command's exact syntax."""
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.phrasing.patterns import is_topic, list_places, score_pattern
@@ -111,6 +112,13 @@ def collect_period(sentence: Sentence) -> list[str]:
 def collect_key(sentence: Sentence) -> list[str]:
     keys = sentence.values(Kind.KEY, Kind.ASSIGNMENT) or sentence.values(Kind.NAME)
     return [find_target(sentence), *(key.partition("=")[0] for key in keys[:1])]
+
+
+def collect_finding(sentence: Sentence) -> list[str]:
+    """The target, and the word that names a finding if there is exactly one candidate."""
+    terms = sentence.find(Kind.UNKNOWN, Kind.NAME, Kind.KEY)
+    terms += [token for token in sentence.tokens if is_topic(token, sentence)]
+    return [find_target(sentence), terms[0].text if len(terms) == 1 else ""]
 
 
 def collect_address(sentence: Sentence) -> list[str]:
@@ -245,11 +253,28 @@ def collect_sweep(sentence: Sentence) -> list[str]:
     return [name, "now"]
 
 
+def _find_change_target(sentence: Sentence) -> str:
+    """The hosts to change. In "remove web-1 from the pool on lb-1", only the host after the preposition is one."""
+    for preposition in ("on", "from"):
+        located: list[Token] = []
+        is_listing = False
+        for token in sentence.tokens:
+            if token.kind in (Kind.HOST, Kind.ALL):
+                is_listing = is_listing or token.previous == preposition
+                if is_listing or token.negated:
+                    located.append(token)
+            elif token.word != "and":
+                is_listing = False
+        if target := find_target(replace(sentence, tokens=tuple(located))):
+            return target
+    return find_target(sentence)
+
+
 def _write_change(sentence: Sentence, values: Mapping[str, str], action: str = "") -> list[str]:
     """The arguments of a change request. Values that were not found are left for the form."""
     given = [f"{name}={value}" for name, value in values.items() if value] + sentence.values(Kind.PARAMETER)
     reason = _find_reason(sentence)
-    return [find_target(sentence), action, *map(quote_word, given), *(["because", reason] if reason else [])]
+    return [_find_change_target(sentence), action, *map(quote_word, given), *(["because", reason] if reason else [])]
 
 
 def collect_setting(sentence: Sentence) -> list[str]:

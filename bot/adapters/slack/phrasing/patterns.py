@@ -10,6 +10,7 @@ from functools import cache
 
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.phrasing.sentence import Kind, Sentence, Token
+from bot.core.hosts.url import is_url
 
 FIRST_WORD_BONUS = 1.5
 """A request usually starts with what it is about, so that word outweighs one other keyword."""
@@ -35,7 +36,9 @@ _CONDITIONS: Mapping[str, Callable[[Sentence], bool]] = {
     "<two-ends>": _has_two_ends,
     "<other-host>": lambda sentence: bool({*sentence.values(Kind.HOST, Kind.ALL)} - {sentence.names.thread.target}),
     "<known-endpoint>": lambda sentence: any(
-        sentence.names.find_name(token.text.partition(":")[0]) for token in sentence.find(Kind.ENDPOINT)
+        sentence.names.find_name(token.text.partition(":")[0])
+        for token in sentence.find(Kind.ENDPOINT)
+        if not is_url(token.value)
     ),
     "<exact-playbook>": lambda sentence: any(
         sentence.names.find_playbook(token.value)

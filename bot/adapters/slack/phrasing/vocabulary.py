@@ -29,9 +29,9 @@ COMMON = _words("""
     either else even ever every find get getting give going got had happen happening has have having he help here host
     how's if instead into isn't keep kind know last lately latest let looking lot machine many may maybe might more most
     much network networking new next no node not off once one only open other over people port possible really recent
-    recently request right say seeing seem server service she should so some someone something sort state still such
-    sure system take than their them then they thing think through time today too tried try trying under unless until
-    use used user using value very via way well were when where whether which while who whole without yet
+    recently request right root say seeing seem server service she should so some someone something sort state still
+    such sure system take than their them then they thing think through time today too tried try trying under unless
+    until use used user using value very via way well were when where whether which while who whole without yet
 """)
 """Words that do not matter to a request that only reads. In a request for a change, they are reported as ignored."""
 
@@ -68,7 +68,7 @@ SYMPTOM = _any_of("""
     latency leak leaking leaky losing loss lost matter misbehaving mismatch missing not-responding not-working out-of
     overflow overflowing overloaded piling problem refused refusing repair resets sick slow slowly slowness sluggish
     spike split-brain stale stuck timed-out timeout times-out timing-out too-many trouble unhealthy unreachable
-    unresponsive unstable weird won't wrong
+    not-answering unresponsive unstable weird won't wrong
 """)
 SHOW = _any_of("display dump get list print read see show view what what's whats which")
 HOSTS = _any_of("box boxes host inventory machine node server target")
@@ -134,6 +134,7 @@ SYSCTL_NAMES: Mapping[str, str] = {
     "conntrack-size": "net.netfilter.nf_conntrack_max",
     "conntrack-table-size": "net.netfilter.nf_conntrack_max",
     "conntrack_max": "net.netfilter.nf_conntrack_max",
+    "ip-forwarding": "net.ipv4.ip_forward",
     "file-max": "fs.file-max",
 }
 """Names of sysctls besides the last part of their key."""
@@ -141,7 +142,11 @@ SYSCTL_NAMES: Mapping[str, str] = {
 ACTION_KEYWORDS: Mapping[str, tuple[str, ...]] = {
     "service.reload": ("reload", "reload <host>", "reload <host> service|config"),
     "container.restart": ("restart|bounce container|pod", "restart|bounce container|pod <host> docker|podman|<name>"),
-    "route.add": ("add|create route|default-route", "add|create route|default-route <host>"),
+    "route.add": (
+        "add|create route|default-route",
+        "add|create route|default-route <host>",
+        f"via route <address> <address> !{SYMPTOM}|{CHECK}|{SHOW}|{SET}|{REMOVE}|replace",
+    ),
     "route.delete": (f"{REMOVE} route|default-route", f"{REMOVE} route|default-route <host>"),
     "route.replace": (
         f"{SET}|replace|point route|default-route|gateway",

@@ -6,7 +6,8 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.command_table import COMMANDS
+from bot.adapters.slack.command_table import BY_NAME, COMMANDS
+from bot.adapters.slack.phrasing.help_topics import HelpTopic
 from bot.adapters.slack.views.blocks import (
     DAY_AND_TIME,
     Block,
@@ -35,6 +36,7 @@ from bot.core.change.approval import ChangeRecord
 from bot.core.change.kill_switch import Standstill
 from bot.core.change.wording import label_steps, name_hosts
 from bot.core.hosts.host import Inventory
+from bot.core.playbook.keywords import MAX_CANDIDATES, FindingIndex, FindingMatches
 from bot.core.report.events import describe_event
 from bot.core.report.report import Finding
 from bot.core.status.change import Records, change_status
@@ -61,6 +63,7 @@ class Catalog:
     check: Callable[[Command], None] = lambda _command: None
     """Raises RequestError if a command cannot be carried out, so that a form can say so while it is open."""
     actions: Mapping[str, ActionHelp] = field(default_factory=dict)
+    findings: Callable[[], FindingIndex] = lambda: FindingIndex({})
 
     @property
     def targets(self) -> tuple[str, ...]:
@@ -103,6 +106,23 @@ def help_message(name: str, *, full: bool = False) -> Message:
         )
     )
     return Message(fallback_text("netdiag help", *(f"{name} {example}" for _, example in tasks)), tuple(blocks))
+
+
+def topic_message(topic: HelpTopic) -> Message:
+    manual = text_line("For details, run ", text_run(f"netdiag manual {topic.page}", code=True))
+    text = rich_text_block(bold_line(topic.title), text_line(topic.text), manual)
+    button = build_button(RUN_AGAIN, BY_NAME[topic.command.split()[0]].label, topic.command)
+    return Message(fallback_text(topic.title, topic.text), (text, actions_block(button)))
+
+
+def list_finding_pages(matches: FindingMatches) -> Message:
+    rows = [
+        text_line(f"{one.title}: ", text_run(f"netdiag manual {one.id}", code=True))
+        for one in matches.candidates[:MAX_CANDIDATES]
+    ]
+    return _list_message(
+        f"Manual pages for {matches.term}", rows, "No finding matches. Run netdiag manual concepts for the glossary."
+    )
 
 
 def ask_for_target(name: str, filled: Command | None = None) -> Message:

@@ -89,7 +89,11 @@ def list_vote_reasons(record: ChangeRecord) -> list[Element]:
 
 def name_asker(record: ChangeRecord) -> Iterator[Element]:
     requester = record.change.requester
-    if record.asker.partition(":")[0] in MACHINE_ACTORS:
+    kind, _, name = record.asker.partition(":")
+    if kind in ("schedule", "alert"):
+        owner = f" (owner: {requester})" if requester != record.asker else ""
+        yield text_run(f"the {name} {MACHINE_ACTORS[kind]}{owner}", most=240)
+    elif kind in MACHINE_ACTORS:
         yield text_run(f"{requester}'s " if requester != record.asker else "the ", most=120)
         yield actor_mention(record.asker)
     else:
@@ -116,7 +120,8 @@ def _list_commands(plan: Plan) -> list[tuple[str, bool]]:
         ]
     if len(commands) <= MAX_COMMANDS and max(map(len, commands)) <= SHORT_COMMAND:
         return [(command, True) for command in commands]
-    return [(f"{format_count(len(commands), 'long command')}: see Details.", False)]
+    effect = end_sentence(plan.does or plan.summary)
+    return [(f"{effect} Details has the {'commands' if commands[1:] else 'command'}.", False)]
 
 
 def _consequences(change: Change) -> Iterator[Element]:

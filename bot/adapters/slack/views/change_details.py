@@ -1,4 +1,4 @@
-"""Builds the *Details* modal from the exact bytes that the change's hash covers. No I/O.
+"""Builds the *Full program* modal from the exact bytes that the change's hash covers. No I/O.
 
 The sections are in execution order. Fields that no section knows are listed at the end, so none is ever left out.
 """
@@ -53,18 +53,20 @@ def build_change_details(record: ChangeRecord) -> dict[str, Any]:
     plan = change["plan"]
     said = "An approval covers everything below. If a precondition fails, nothing runs."
     begin = [rich_text_block(text_line(said))] if record.state is ChangeState.PENDING else []
+    first_step = [rich_text_block(bold_line(f"Step 1: {plan.get('title', '')}"))] if record.change.later else []
     blocks = [
         *begin,
-        *_history_block(record),
+        *build_history_blocks(record),
+        *first_step,
         *_step_blocks(plan),
         _undo_block(change),
+        rich_text_block(bold_line("Plan"), bullet_list(_plan_lines(change))),
         *_later_blocks(change),
         *_next_block(change["then"]),
         *_others_block(change),
-        rich_text_block(bold_line("Plan"), bullet_list(_plan_lines(change))),
         _log_block(change, record),
     ]
-    return modal_view("Details", blocks)
+    return modal_view("Full program", blocks)
 
 
 def format_command(argv: Sequence[str]) -> str:
@@ -74,7 +76,7 @@ def format_command(argv: Sequence[str]) -> str:
     return json.dumps(list(argv), ensure_ascii=True)
 
 
-def _history_block(record: ChangeRecord) -> Iterable[Block]:
+def build_history_blocks(record: ChangeRecord, *, readback: bool = True) -> Iterable[Block]:
     lines = [
         text_line(
             text_run("Approved by "),
@@ -90,6 +92,7 @@ def _history_block(record: ChangeRecord) -> Iterable[Block]:
     lines += [
         text_line(text_run(f"{about}: ", most=1_000), text_run(printed or '""', code=True, most=1_000))
         for about, printed in record.readback[:10]
+        if readback
     ]
     return [rich_text_block(bold_line("History"), bullet_list(lines))] if lines else []
 
@@ -107,9 +110,9 @@ def _step_blocks(plan: Mapping[str, Any]) -> Iterator[Block]:
         ("Commands that make it persistent, once it is confirmed", _command_parts(plan.get("lasting", ()))),
         ("Verification that it is persistent", _check_parts(plan.get("lasts", ()))),
     )
-    filled = [(name, shown) for name, parts in sections if (shown := list(parts))]
-    for number, (name, shown) in enumerate(filled, 1):
-        yield rich_text_block(bold_line(f"{number}. {name}"), *shown)
+    for name, parts in sections:
+        if shown := list(parts):
+            yield rich_text_block(bold_line(name), *shown)
 
 
 def _command_parts(steps: Sequence[Sequence[str]], told: Sequence[str] = ()) -> Iterator[Element]:

@@ -1,4 +1,4 @@
-"""Builds the answers to `audit`, `undo` and `approve`: lists of changes. No I/O."""
+"""Builds lists of changes: the answers to `audit`, `rollback` and `approve`, and audit channel posts. No I/O."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -13,15 +13,19 @@ from bot.adapters.slack.views.blocks import (
     clock_time,
     context_block,
     fallback_text,
+    local_time,
     rich_text_block,
     text_line,
     text_link,
     text_run,
 )
-from bot.core.change.audit_rows import AuditRow
+from bot.core.audit.hash_chain import HEAD_DOMAIN, ChainHead
+from bot.core.change.audit_rows import AuditActivity, AuditRow
+from bot.core.text import format_count
 
 ROLL_BACK = "change.roll-back"
 """The action of the button that requests a rollback. Its value is the id of the change."""
+MAX_CHECKPOINT_ROWS = 10
 
 
 def build_change_list(
@@ -37,18 +41,34 @@ def build_change_list(
     blocks: list[Block] = [rich_text_block(bold_line(title))]
     for row in rows:
         link = [text_run(" · "), text_link(links[row.id], "View request")] if links and links.get(row.id) else []
-        blocks.append(rich_text_block(text_line(*_describe_row(row, now), *link)))
+        blocks.append(rich_text_block(text_line(clock_time(row.time, now), *_describe_row(row), *link)))
         if undoable:
             button = build_button(ROLL_BACK, "Request rollback", row.id, f"Request a rollback on {row.host}")
             blocks.append(actions_block(button))
     return Message(fallback_text(title), (*blocks, *([context_block(note)] if note else [])))
 
 
-def _describe_row(row: AuditRow, now: datetime) -> list[Element]:
+def build_checkpoint_message(head: ChainHead, activity: AuditActivity) -> Message:
+    """The checkpoint is also in `text`, for exports that have no blocks."""
+    # A title can contain text from a host or a user, which `audit verify` must never take for a checkpoint.
+    name = HEAD_DOMAIN.partition("/")[0]
+    rows = [row._replace(change=row.change.replace(name, "…")) for row in activity.changes[:MAX_CHECKPOINT_ROWS]]
+    lines = [text_line(local_time(row.time, "{time}"), *_describe_row(row)) for row in rows]
+    if more := len(activity.changes) - len(rows):
+        lines.append(text_line(f"The audit command lists {format_count(more, 'more change')}."))
+    summary = "; ".join(f"{row.host}: {row.change}, {row.outcome}" for row in rows)
+    if not rows:
+        summary = f"Routine checkpoint: {format_count(activity.reads, 'read-only run')}, and no completed changes."
+        lines = [text_line(summary)]
+    checkpoint = f"Audit log checkpoint {head.seq}: {head.line()}"
+    return Message(f"{fallback_text(summary)}\n{checkpoint}", (rich_text_block(*lines), context_block(checkpoint)))
+
+
+def _describe_row(row: AuditRow) -> list[Element]:
     people = {"requested": row.requested_by, "approved": row.approved_by, "denied": row.denied_by}
     who = ", ".join(f"{verb} by {name}" for verb, name in people.items() if name)
     return [
-        *(clock_time(row.time, now), text_run(" "), text_run(row.host, code=True, most=80)),
+        *(text_run(" "), text_run(row.host, code=True, most=80)),
         *(text_run(f" {row.change}", most=200), text_run(f" · {who} · ", most=200)),
         text_run(row.outcome, bold=True, most=200),
     ]

@@ -73,9 +73,8 @@ def sweep_title(sweep: Sweep) -> str:
 
 def sweep_progress_message(sweep: Sweep, step: RunProgress) -> Message:
     title = sweep_title(sweep)
-    count = f"{step.done} of {step.total} hosts have answered."
-    line = bold_line(f"{title}: ", text_run(f"sweep in progress. {count}"))
-    return Message(notification_text(f"{title}: sweep in progress.", count), (rich_text_block(line),))
+    count = f"{step.done} of {format_count(step.total, 'host')} checked so far."
+    return Message(notification_text(f"{title}: {count}"), (rich_text_block(bold_line(f"{title}: ", count)),))
 
 
 def quiet_message(sweep: Sweep, digest: Digest) -> Message:

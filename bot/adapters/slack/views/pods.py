@@ -34,6 +34,7 @@ from bot.core.report.pods_text import (
     summarise_pods,
     unexplained_probes,
 )
+from bot.core.report.report import Severity
 from bot.core.text import sanitize_text
 
 MAX_PROBLEMS = 6
@@ -47,13 +48,15 @@ def pods_message(report: PodsReport) -> Message:
     hurting = [(host, row) for host in report.hosts for row in host.rows if row.hurts]
     hurting.sort(key=lambda pair: min(_RANK[hurt.severity] for hurt in pair[1].hurts))
     where = report.hosts[0].host if len(report.hosts) == 1 else f"{len(report.hosts)} hosts"
-    head = f"{_status_symbol(report)} pods on {where}"
+    head = f"{_status_symbol(report)} Pods on {where}".lstrip()
     parts: list[Element] = [
         bullet_list(_problem_line(host, row, len(report.hosts) > 1) for host, row in hurting[:MAX_PROBLEMS])
     ]
     parts = parts if hurting else [text_line(_healthy_text(report))]
     if len(hurting) > MAX_PROBLEMS:
         parts.append(text_line(f"and {len(hurting) - MAX_PROBLEMS} more in the thread"))
+    if any(hurt.severity is Severity.INFO for _, row in hurting for hurt in row.hurts):
+        parts.append(text_line("High counts can be normal under load. Diagnose the host to find out."))
     unsure = [host.host for host in report.hosts if not host.known]
     if unsure:
         parts.append(bold_line("? Incomplete data: ", sanitize_text(", ".join(unsure), 400)))
@@ -102,7 +105,7 @@ def _status_symbol(report: PodsReport) -> str:
     worst = min((_RANK[hurt.severity] for host in report.hosts for row in host.rows for hurt in row.hurts), default=9)
     shapes = [words.split()[0] for words in SEVERITY_LABELS.values()]
     if worst < len(shapes):
-        return shapes[worst]
+        return "" if worst == _RANK[Severity.INFO] else shapes[worst]
     return "✔" if all(host.known for host in report.hosts) and report.hosts else "?"
 
 

@@ -116,15 +116,15 @@ def confirm_sweep_start(fire: SweepRun, channel: str) -> Message:
 
 def confirm_pause(one: SweepStatus, name: str = "/netdiag") -> Message:
     blocks = (
-        rich_text_block(bold_line(f"Sweep {one.sweep.name} is paused", *_describe_pause(one))),
+        rich_text_block(bold_line(f"The {one.sweep.name} sweep is paused", *_describe_pause(one))),
         context_block(f"To resume it: {name} sweep {one.sweep.name} resume"),
     )
-    return Message(fallback_text(f"Sweep {one.sweep.name} is paused", one.pause.why if one.pause else ""), blocks)
+    return Message(fallback_text(f"The {one.sweep.name} sweep is paused", one.pause.why if one.pause else ""), blocks)
 
 
 def confirm_resume(one: SweepStatus) -> Message:
     ahead = [text_run(" Next: "), local_time(format_timestamp(one.next))] if one.next is not None else []
-    said = f"Sweep {one.sweep.name} has resumed."
+    said = f"The {one.sweep.name} sweep has resumed."
     return Message(fallback_text(said), (rich_text_block(bold_line(said, *ahead)),))
 
 

@@ -1,4 +1,4 @@
-"""Builds the answer to `/netdiag timeline`: what is still open, the newest events, and all of it as a file. No I/O."""
+"""Builds the answer to `/netdiag timeline`: what is still open, the key events, and all of it as a file. No I/O."""
 
 import re
 from collections.abc import Iterator
@@ -20,6 +20,7 @@ from bot.adapters.slack.views.blocks import (
 )
 from bot.core.text import format_count, sanitize_text
 from bot.core.timeline.events import TimelineEvent
+from bot.core.timeline.summary import select_key_events
 from bot.core.timeline.timeline import Timeline, pick_mark, write_event, write_markdown
 from bot.core.timestamps import format_utc
 
@@ -32,8 +33,8 @@ _UTC_TIME = re.compile(r"(\d{4}-\d\d-\d\d )?(\d\d:\d\d) UTC")
 
 
 def build_timeline_message(timeline: Timeline) -> Message:
-    hurts = f"{format_count(len(timeline.open), 'fault')} still open" if timeline.open else "no open faults"
-    shown = timeline.events[-MAX_EVENTS:]
+    hurts = f"{format_count(len(timeline.open), 'finding')} still open" if timeline.open else "no open findings"
+    shown = select_key_events(timeline.events, MAX_EVENTS)
     blocks = [header_block(f"{_name_hosts(timeline)}: {hurts}")]
     if timeline.open:
         blocks.append(rich_text_block(bullet_list([_event_line(event, timeline) for event in timeline.open])))
@@ -42,12 +43,15 @@ def build_timeline_message(timeline: Timeline) -> Message:
         blocks.append(rich_text_block(bold_line("Now"), bullet_list(lines)))
     rows = [_event_line(event, timeline) for event in shown]
     blocks.append(
-        rich_text_block(bold_line("Events"), bullet_list(rows) if rows else text_line("No events were recorded."))
+        rich_text_block(bold_line("Events"), bullet_list(rows) if rows else text_line("No findings or changes."))
     )
     if left := len(timeline.events) - len(shown):
-        blocks.append(context_block(f"{format_count(left, 'earlier event')}: see the file"))
+        source = "the file" if len(timeline.events) > MAX_EVENTS else "netdiag timeline in a terminal"
+        blocks.append(context_block(f"{format_count(left, 'more event')}: see {source}."))
     if timeline.missing:
-        blocks.append(rich_text_block(*(text_line(*_text_runs(f"{line}.", timeline)) for line in timeline.missing)))
+        blocks.append(
+            rich_text_block(*(text_line(*_text_runs(f"Note: {line}.", timeline)) for line in timeline.missing))
+        )
     return Message(fallback_text(f"{_name_hosts(timeline)}: {hurts}"), tuple(blocks))
 
 

@@ -55,7 +55,7 @@ def verdict_message(verdict: Verdict, footer: Sequence[Block] = (), since: Since
 
 
 def name_sweep(name: str, healthy: int, hosts: int) -> str:
-    return f"Sweep {name}: {healthy} of {format_count(hosts, 'host')} healthy"
+    return f"{healthy} of {format_count(hosts, 'host')} healthy in the {name} sweep"
 
 
 def _build_message(verdict: Verdict, footer: Sequence[Block], since: Since) -> Message:

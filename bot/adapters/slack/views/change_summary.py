@@ -1,0 +1,100 @@
+"""Builds the *Details* modal: what each step does, in execution order. *Full program* has the exact text. No I/O."""
+
+from collections.abc import Iterator, Sequence
+from itertools import zip_longest
+from typing import Any
+
+from bot.adapters.slack.views.blocks import (
+    Element,
+    actions_block,
+    bold_line,
+    build_button,
+    bullet_list,
+    context_block,
+    end_sentence,
+    fixed_width_text,
+    modal_view,
+    rich_text_block,
+    text_line,
+    text_run,
+)
+from bot.adapters.slack.views.change_details import TEXT_LIMIT, build_history_blocks, format_command
+from bot.core.change.approval import ChangeRecord
+from bot.core.change.change import Argv, Change, HostCheck, Plan
+from bot.core.change.legacy_text import read_plan_title
+from bot.core.change.sequence import follow_chain, list_repeated, list_steps
+from bot.core.change.wording import describe_others
+from bot.core.text import format_count
+
+FULL_PROGRAM = "change.program"
+READABLE_COMMAND = 160
+"""The length of a command that takes four lines on a phone."""
+MAX_CHECKS = 4
+
+
+def build_change_summary(record: ChangeRecord, token: str) -> dict[str, Any]:
+    change = record.change
+    blocks = list(build_history_blocks(record, readback=False))
+    for number, step in enumerate(list_steps(change), 1):
+        label = f"Step {number}" if change.later else change.host
+        blocks.append(
+            rich_text_block(bold_line(f"{label}: {read_plan_title(step.plan)}"), *_describe_step(step, change))
+        )
+    follow_ups = ", then ".join(step.title or step.action for step in follow_chain(change.then))
+    afterwards = [*_label("Then", describe_others(change)), *_label("May follow, with a separate approval", follow_ups)]
+    if afterwards:
+        blocks.append(rich_text_block(*afterwards))
+    blocks.append(actions_block(build_button(FULL_PROGRAM, "Full program", token)))
+    blocks.append(context_block(f"Change {change.id} on {change.host}. The full program has every command and check."))
+    return modal_view("Details", blocks)
+
+
+def _describe_step(step: Change, whole: Change) -> Iterator[Element]:
+    plan = step.plan
+    if plan.does:
+        yield text_line(text_run(end_sentence(plan.does), most=TEXT_LIMIT))
+    yield from _describe_commands((*plan.shown_steps, *plan.lasting), plan.told)
+    yield bullet_list(_list_safeguards(step, whole))
+
+
+def _list_safeguards(step: Change, whole: Change) -> Iterator[Element]:
+    plan = step.plan
+    results = [check for check in (*plan.verify, *plan.lasts) if check not in plan.precondition]
+    yield from _label("Checked before", _name_checks(plan.precondition))
+    yield from _label("Checked after", _name_checks(results))
+    yield from _label(f"{plan.risk.capitalize()} risk", plan.impact)
+    if not step.later:  # what an earlier step leaves undone is the purpose of the next
+        yield from _label("Does not fix", plan.not_fixed)
+    yield from _label("Rollback", "this step runs again" if step in list_repeated(whole) else _name_rollback(plan))
+
+
+def _describe_commands(commands: Sequence[Argv], descriptions: Sequence[str]) -> Iterator[Element]:
+    """A readable command stands for itself. A long one is replaced by its description, or else counted."""
+    omitted = 0
+    for argv, description in zip_longest(commands, descriptions):
+        if argv and len(command := format_command(argv)) <= READABLE_COMMAND:
+            yield fixed_width_text([command])
+        elif description:
+            yield text_line(text_run(description, most=TEXT_LIMIT))
+        else:
+            omitted += 1
+    if omitted:
+        yield text_line(text_run(f"{format_count(omitted, 'long command')}: see the full program.", italic=True))
+
+
+def _name_checks(checks: Sequence[HostCheck]) -> str:
+    names = list(dict.fromkeys(check.about for check in checks))
+    if len(names) > MAX_CHECKS:
+        names[MAX_CHECKS:] = [f"and {len(names) - MAX_CHECKS} more"]
+    return "; ".join(names)
+
+
+def _name_rollback(plan: Plan) -> str:
+    if not plan.inverse:
+        return "none"
+    return (plan.undo.title or plan.undo.summary) if plan.undo else "see the full program"
+
+
+def _label(name: str, text: str) -> Iterator[Element]:
+    if text:
+        yield bold_line(f"{name}: ", text_run(end_sentence(text), most=TEXT_LIMIT))

@@ -1,0 +1,23 @@
+"""Selects the events that a short timeline shows: each finding, approval and fix once."""
+
+from collections.abc import Sequence
+
+from bot.core.timeline.events import EventKind, Importance, TimelineEvent
+
+
+def select_key_events(events: Sequence[TimelineEvent], limit: int) -> list[TimelineEvent]:
+    """The newest key events, oldest first. Diagnoses and refusals only fill the remaining room."""
+    latest = {event.change: event for event in events if event.change and not event.what.endswith("Refused")}
+    shown = [
+        event
+        for event in events
+        if event.importance is Importance.KEY
+        or (event.importance is Importance.PROGRESS and latest.get(event.change) is event)
+    ]
+    by_priority = sorted(range(len(shown)), key=lambda place: _has_priority(shown[place]))
+    return [shown[place] for place in sorted(by_priority[-limit:])]
+
+
+def _has_priority(event: TimelineEvent) -> bool:
+    is_refusal = event.kind is EventKind.CHANGE and event.what.endswith("Refused")
+    return event.kind is not EventKind.DIAGNOSIS and not is_refusal

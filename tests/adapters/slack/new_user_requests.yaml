@@ -1,0 +1,124 @@
+# Requests that a model wrote from the README alone, each with its intent. `command` is the model-labelled command
+# that serves the intent, as a glob. A request without one is a known miss, which must only read.
+
+- {text: "node-3", intent: "diagnose node-3", command: "diagnose node-3"}
+- {text: "help", intent: "show help", command: "help"}
+- {text: "what can you do?", intent: "show help", command: "help"}
+- {text: "which hosts do you know about", intent: "list hosts", command: "hosts"}
+- {text: "what's wrong with node-1?", intent: "diagnose node-1", command: "diagnose node-1"}
+- {text: "check all hosts", intent: "diagnose fleet", command: "diagnose all"}
+- {text: "diagnsoe node-2", intent: "diagnose node-2", command: "diagnose node-2"}
+- {text: "nginx on node-3 is dropping connections", intent: "diagnose nginx on node-3", command: "diagnose node-3"}
+- {text: "is the accept queue overflowing on node-3?", intent: "check accept queue", command: "diagnose node-3 listen-queue"}
+- {text: "socket leaks node-2", intent: "check socket leaks", command: "diagnose node-2 socket-fds"}
+- {text: "who is holding all the CLOSE_WAIT sockets on node-2", intent: "find leaking process", command: "sockets node-2"}
+- {text: "conntrack lb-1", intent: "check conntrack", command: "diagnose lb-1 conntrack"}
+- {text: "is the contrack table full on node-4", intent: "check conntrack", command: "diagnose node-4 conntrack"}
+- {text: "check mtu between node-1 and node-4", intent: "check path MTU", command: "path node-1 node-4"}
+- {text: "is the firewall blocking port 443 on node-2?", intent: "check firewall for port", command: "diagnose node-2 packet-filter"}
+- {text: "show iptables rules on node-4", intent: "show firewall"}
+- {text: "dns node-1", intent: "check DNS", command: "diagnose node-1 dns"}
+- {text: "node-4 can't resolve node-2", intent: "check DNS on node-4", command: "diagnose node-4* dns"}
+- {text: "show routes on node-2", intent: "show routes"}
+- {text: "can node-1 reach node-3 on 8080?", intent: "test connectivity", command: "path node-1 node-3:8080"}
+- {text: "ipvs status lb-1", intent: "show IPVS", command: "ipvs-table lb-1"}
+- {text: "is lb-1 the vrrp master", intent: "check VRRP", command: "diagnose lb-1 vrrp"}
+- {text: "docker networking on node-2 looks broken", intent: "check Docker", command: "diagnose node-2 containers"}
+- {text: "podman node-4", intent: "check Podman", command: "diagnose node-4 containers"}
+- {text: "does the checkout k8s service have endpoints on node-1?", intent: "check Kubernetes Service", command: "diagnose node-1 kubernetes"}
+- {text: "what is somaxconn on node-3", intent: "read sysctl", command: "sysctl node-3 net.core.somaxconn"}
+- {text: "fix node-3", intent: "propose fix", command: "diagnose node-3"}
+- {text: "set net.core.somaxconn=4096 on node-3", intent: "propose sysctl change", command: "propose node-3 sysctl.set net.core.somaxconn=4096"}
+- {text: "bump conntrack max to 524288 on lb-1", intent: "propose sysctl change", command: "propose lb-1 sysctl.set net.netfilter.nf_conntrack_max=524288"}
+- {text: "restart nginx on node-3", intent: "propose restart", command: "propose node-3 service.restart unit=nginx"}
+- {text: "restrat keepalived lb-1", intent: "propose restart", command: "propose lb-1 service.restart unit=keepalived"}
+- {text: "fix the default route on node-2", intent: "propose route fix", command: "diagnose node-2 routes*"}
+- {text: "remove node-4 from the ipvs pool on lb-1", intent: "propose real server removal", command: "propose lb-1 ipvs.prune"}
+- {text: "restart nginx", intent: "ask which host", command: "propose service.restart unit=nginx"}
+- {text: "set sysctl on node-1", intent: "ask key and value", command: "propose node-1 sysctl.set"}
+- {text: "roll back the last change on node-3", intent: "propose rollback", command: "rollback node-3"}
+- {text: "what's waiting for approval?", intent: "list pending approvals", command: "approve"}
+- {text: "approve", intent: "ask which or point to button", command: "approve"}
+- {text: "ask bob to approve the fix", intent: "request approval from bob", command: "help approvers"}
+- {text: "cancel my request", intent: "cancel pending change", command: "approve"}
+- {text: "who can approve changes", intent: "list approvers", command: "help approvers"}
+- {text: "did the fix on node-3 work?", intent: "show verification", command: "changes node-3"}
+- {text: "audit log", intent: "show audit log", command: "audit"}
+- {text: "what did alice change today?", intent: "audit by user", command: "audit by=alice since=00:00"}
+- {text: "verify the audit log", intent: "verify signatures", command: "help signatures"}
+- {text: "list runbooks", intent: "list playbooks", command: "playbooks"}
+- {text: "run the http check on node-1", intent: "run HTTP playbook", command: "diagnose node-1 http"}
+- {text: "run nagios check_disk on node-2", intent: "run Nagios playbook"}
+- {text: "run", intent: "ask what to run", command: "diagnose"}
+- {text: "check node-3 every 5 minutes", intent: "schedule check", command: "help schedules"}
+- {text: "show scheduled checks", intent: "list schedules", command: "sweeps"}
+- {text: "stop monitoring node-4", intent: "remove schedule", command: "help schedules"}
+- {text: "what changed since yesterday?", intent: "show recent changes", command: "timeline all 2d"}
+- {text: "any alerts firing?", intent: "show alerts", command: "timeline all"}
+- {text: "diagnose lb-1 whenever an alert fires", intent: "explain Alertmanager setup", command: "help alerts"}
+- {text: "what is an MTU black hole?", intent: "explain finding", command: "help MTU black hole"}
+- {text: "check", intent: "ask which host", command: "diagnose"}
+- {text: "compare node-1 and node-2", intent: "compare hosts"}
+- {text: "do you have root on node-4?", intent: "show access mode", command: "help privileges"}
+- {text: "on-call cheat sheet", intent: "show docs", command: "help"}
+
+- {text: "hi, I'm new on call, where do I start?", intent: "show help", command: "help"}
+- {text: "hosts", intent: "list hosts", command: "hosts"}
+- {text: "status", intent: "show fleet status"}
+- {text: "is anything broken right now", intent: "diagnose fleet", command: "diagnose all"}
+- {text: "got paged for 502s on lb-1, can you take a look", intent: "diagnose lb-1", command: "diagnose lb-1"}
+- {text: "node-1 node-2", intent: "diagnose both", command: "diagnose node-1,node-2"}
+- {text: "node4", intent: "diagnose or suggest node-4", command: "diagnose node-4"}
+- {text: "why is node-2 so slow", intent: "diagnose node-2", command: "diagnose node-2"}
+- {text: "look at node-3 but don't change anything", intent: "diagnose only", command: "diagnose node-3"}
+- {text: "sample node-1 for 60 seconds, it's intermittent", intent: "longer diagnosis", command: "diagnose node-1 for 60s"}
+- {text: "node-3 listen backlog", intent: "check accept queue", command: "diagnose node-3 listen-queue"}
+- {text: "what's listening on node-1", intent: "list listeners", command: "queues node-1"}
+- {text: "too many open files on node-2, are we leaking sockets?", intent: "check socket leaks", command: "diagnose node-2 socket-fds"}
+- {text: "node-4 says nf_conntrack: table full, dropping packet", intent: "check conntrack", command: "diagnose node-4 conntrack"}
+- {text: "big uploads from node-2 to node-3 hang but ping works", intent: "check path MTU", command: "path node-2 node-3"}
+- {text: "firewal node-1", intent: "check firewall", command: "diagnose node-1 packet-filter"}
+- {text: "why can't lb-1 connect to node-4:80", intent: "test connectivity", command: "path lb-1 node-4:80"}
+- {text: "lookups are timing out on node-3", intent: "check DNS", command: "diagnose node-3 dns"}
+- {text: "which gateway is node-4 using?", intent: "show default route"}
+- {text: "any dead backends behind lb-1?", intent: "check IPVS", command: "diagnose lb-1"}
+- {text: "who has the VIP", intent: "check VRRP", command: "diagnose vrrp"}
+- {text: "keepalived keeps flapping on lb-1", intent: "check VRRP", command: "diagnose lb-1 vrrp"}
+- {text: "containers on node-1 can't talk to each other", intent: "check containers", command: "diagnose node-1"}
+- {text: "published podman port 8080 not answering on node-3", intent: "check Podman", command: "diagnose node-3 containers"}
+- {text: "kuberentes services node-2", intent: "check Kubernetes Services", command: "diagnose node-2 kubernetes"}
+- {text: "packet loss on", intent: "ask which host", command: "diagnose"}
+- {text: "mtu", intent: "ask which host", command: "diagnose mtu"}
+- {text: "sysctl net.ipv4.ip_forward lb-1", intent: "read sysctl", command: "sysctl lb-1 net.ipv4.ip_forward"}
+- {text: "should I restart nginx on node-1?", intent: "diagnose, no change", command: "diagnose node-1"}
+- {text: "please raise somaxconn on node-3 to 8192", intent: "propose sysctl change", command: "propose node-3 sysctl.set net.core.somaxconn=8192"}
+- {text: "node-2 sysctl -w net.ipv4.tcp_mtu_probing=1", intent: "propose sysctl change", command: "propose node-2 sysctl.set net.ipv4.tcp_mtu_probing=1"}
+- {text: "turn on ip forwarding on lb-1", intent: "propose sysctl change", command: "propose lb-1 sysctl.set net.ipv4.ip_forward=1"}
+- {text: "make the conntrack table bigger on node-4", intent: "propose fix or ask value", command: "propose node-4 sysctl.set key=net.netfilter.nf_conntrack_max"}
+- {text: "bounce docker on node-2", intent: "propose restart", command: "propose node-2 service.restart unit=docker"}
+- {text: "can you restart nginx on node-1 and node-2", intent: "propose restarts", command: "propose node-1,node-2 service.restart unit=nginx"}
+- {text: "route 10.20.0.0/24 via 10.0.0.1 on node-4", intent: "propose route change", command: "propose node-4 route.add to=10.20.0.0/24 via=10.0.0.1"}
+- {text: "drop the stale real server on lb-1", intent: "propose real server removal", command: "propose lb-1 ipvs.prune"}
+- {text: "unblock port 443 on node-1", intent: "propose fix or say unsupported", command: "diagnose node-1"}
+- {text: "go ahead and fix it", intent: "propose last fix or ask host", command: "diagnose"}
+- {text: "restart node-4", intent: "ask which service", command: "propose node-4 service.restart"}
+- {text: "undo", intent: "propose rollback or ask which", command: "rollback"}
+- {text: "can that restart be rolled back?", intent: "explain rollback", command: "rollback"}
+- {text: "pending", intent: "list pending approvals", command: "approve"}
+- {text: "has carol approved my change yet", intent: "show approval status", command: "changes"}
+- {text: "reject bob's restart", intent: "deny or point to button", command: "approve"}
+- {text: "who restarted nginx on node-3?", intent: "search audit log", command: "audit node-3"}
+- {text: "histroy lb-1", intent: "show host history", command: "history lb-1"}
+- {text: "has anyone tampered with the audit trail?", intent: "verify signatures", command: "help signatures"}
+- {text: "playbooks", intent: "list playbooks", command: "playbooks"}
+- {text: "is http://node-2:8080/health returning 200", intent: "run HTTP check", command: "path * http://node-2:8080/health"}
+- {text: "run our cleanup script on node-4", intent: "propose playbook run", command: "propose node-4 script.run*"}
+- {text: "how do I add my own nagios plugin", intent: "show playbook docs", command: "help extending"}
+- {text: "keep an eye on lb-1 and tell me if anything changes", intent: "schedule check"}
+- {text: "schedule a fleet check daily at 9am", intent: "schedule check", command: "help schedules"}
+- {text: "mute node-2 for an hour", intent: "pause notifications", command: "silence node-2 for 1h *"}
+- {text: "what are you monitoring?", intent: "list schedules", command: "sweeps"}
+- {text: "what did you find for the last alertmanager alert", intent: "show alert diagnosis", command: "timeline all"}
+- {text: "what problems can you detect", intent: "list findings", command: "playbooks"}
+- {text: "check the AWS security group for node-1", intent: "say unsupported", command: "help scope"}
+- {text: "how does gate mode work", intent: "show gate docs", command: "help privileges"}
