@@ -81,6 +81,8 @@ nav:
       - reference/actions.md
       - reference/safeguards.md
       - Findings: findings/README.md
+      - reference/path-analysis.md
+      - reference/traffic-analysis.md
       - reference/firewalls.md
       - reference/pods.md
       - reference/playbook-format.md

@@ -62,7 +62,7 @@ def shoot_thread(page: Page, last: Locator, path: Path) -> None:
     top, bottom = thread(page).locator("[data-ts]").first.bounding_box(), last.bounding_box()
     assert top is not None
     assert bottom is not None
-    page.screenshot(path=path, clip={**top, "height": bottom["y"] + bottom["height"] - top["y"] + 8})
+    page.screenshot(path=path, clip={**top, "height": bottom["y"] + bottom["height"] - top["y"] + 4})
     page.set_viewport_size(VIEWPORT)
 
 
