@@ -28,31 +28,17 @@ OPTIONS = (
 RECIPES = {
     **{release: (suite, PACKAGES) for release, suite in RELEASES.items()},
     "debian13-firewalld": ("trixie", (*BASE, "sudo", "firewalld", "nftables")),
-    "debian13-rust": ("trixie", (*BASE, "sudo")),
+    "debian13-rust": ("trixie", (*BASE, "sudo", "rust-coreutils", "sudo-rs")),
 }
 """The suite and the packages of each root."""
 
 USE_RUST_TOOLS = """
-apt=$(mktemp -d)
-trap 'rm -rf "$apt"' EXIT
-cd "$apt"
-mkdir -p lists/partial cache
-echo 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] http://deb.debian.org/debian sid main' >sid.list
-own="-q -o Dir::Etc::SourceList=$apt/sid.list -o Dir::Etc::SourceParts=- -o Dir::State::Lists=$apt/lists"
-own="$own -o Dir::Cache=$apt/cache -o Dir::State::Status=/dev/null"
-apt-get $own update
-apt-get $own download rust-coreutils sudo-rs libc6
-for package in *.deb; do dpkg-deb --fsys-tarfile "$package" | tar -x --keep-directory-symlink -C "$1"; done
 cd "$1"
-chmod u+s usr/lib/cargo/bin/sudo  # the package does this when it is configured
 for tool in usr/lib/cargo/bin/coreutils/* usr/lib/cargo/bin/sudo usr/lib/cargo/bin/visudo; do
     for name in "usr/bin/${tool##*/}" "usr/sbin/${tool##*/}"; do [ ! -e "$name" ] || ln -sf "/$tool" "$name"; done
 done
 """
-"""Links the usual names to uutils and sudo-rs, as Ubuntu does since 25.10.
-
-They come from Debian unstable, with the libc that they need: Debian 13's own uutils is old, and behaves differently.
-"""
+"""Links the usual names to uutils and sudo-rs, as Ubuntu does since 25.10."""
 FINISH = {"debian13-rust": USE_RUST_TOOLS}
 """Scripts that are run on this computer with the new root as their argument."""
 

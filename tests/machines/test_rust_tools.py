@@ -19,7 +19,7 @@ def release() -> str:
 
 @pytest.fixture(params=["root mode", "gate mode"])
 def netdiag(controller: Machine, machine: Machine, request: pytest.FixtureRequest) -> Netdiag:
-    assert "uutils" in machine.sh("timeout --version")
+    assert machine.sh("dpkg --search $(realpath /usr/bin/timeout)").startswith("rust-coreutils:")
     assert "sudo-rs" in machine.sh("sudo --version 2>&1")
     installation = Netdiag(controller)
     installation.add(machine, gate=request.param == "gate mode")

@@ -6,7 +6,10 @@ NEW_SESSION=
 # status is 137. With NEW_SESSION=setsid, the command gets a session of its own.
 exec_with_limit() {
   # This is checked on each call, because a rollback must be able to load this file while the process table is full.
-  case $(timeout --version 2>/dev/null </dev/null) in *uutils*) ;; *) exec $NEW_SESSION timeout -s KILL "$@" ;; esac
+  case $(timeout --version 2>/dev/null </dev/null) in
+    *uutils* | "timeout 0."*) ;; # uutils 0.0.30 prints its version without its name
+    *) exec $NEW_SESSION timeout -s KILL "$@" ;;
+  esac
   # The timeout of uutils sends KILL only to its child, and then exits with 124. The outer one only creates the group.
   # shellcheck disable=SC2016 # this is code for another shell
   exec $NEW_SESSION timeout 0 sh -c '
