@@ -88,6 +88,13 @@ def _has_playbooks(folder: Path) -> bool:
     )
 
 
+def _unquote(value: str) -> str:
+    """Remove one pair of quotes around a value, as Ansible does."""
+    if len(value) > 1 and value[0] in "'\"" and value[-1] == value[0]:
+        return value[1:-1]
+    return value
+
+
 def _read_config(file: Path, project: Path) -> AnsibleConfig:
     parser = ConfigParser(interpolation=None, inline_comment_prefixes=(";",), strict=False)
     try:
@@ -97,7 +104,7 @@ def _read_config(file: Path, project: Path) -> AnsibleConfig:
     place = Location(str(file), 1)
     variables: Variables = {}
     for (section, key), variable in _VARIABLES.items():
-        if value := parser.get(section, key, fallback="").strip():
+        if value := _unquote(parser.get(section, key, fallback="").strip()):
             is_path = key == "private_key_file"
             variables[variable] = (str(file.parent / Path(value).expanduser()) if is_path else value, place)
     named = [part.strip() for part in parser.get("defaults", "inventory", fallback="").split(",")]
@@ -107,5 +114,5 @@ def _read_config(file: Path, project: Path) -> AnsibleConfig:
         project,
         variables,
         tuple(file.parent / Path(part).expanduser() for part in named if part),
-        tuple(part for part in ignored if part),
+        tuple(_unquote(part) for part in ignored if part),
     )
