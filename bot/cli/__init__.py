@@ -4,6 +4,7 @@ Exit status of all commands: 0 healthy or done, 1 a finding or a change that was
 error, 3 something unknown or unreachable.
 """
 
+import atexit
 import gc
 import re
 import shlex
@@ -166,6 +167,7 @@ def _import_command(words: Sequence[str]) -> None:
 def main() -> None:
     """Run `netdiag`. An expected error is printed without a traceback and exits with status 2."""
     gc.set_threshold(50_000)  # startup creates many long-lived objects, and rescanning them costs a tenth of its time
+    atexit.register(gc.freeze)  # the final garbage collection would only delay the exit
     accept_all_text()
     _import_command(sys.argv[1:])
     try:
