@@ -177,3 +177,16 @@ def test_changes_are_refused_only_if_unsafe(network: Namespace) -> None:
     lost = plan(network, "link.set dev=vb attribute=state value=down")
     assert isinstance(lost, Refused)
     assert "would lose the ipv4 route" in lost.reason
+
+
+@pytest.mark.parametrize("setting", ["state value=down", "isolated value=on", "flood value=off"])
+def test_link_set_refuses_to_cut_the_bridge_port_under_the_ssh_connection(network: Namespace, setting: str) -> None:
+    """va is a port of br0. The kernel lists a bond's member in the same way, with the bond as its `master`."""
+    request = f"link.set dev=va attribute={setting}"
+    over_bridge = WayIn(processes=[], netns=network.id, port=22, peer="10.200.0.9", device="br0")
+    refused = plan(network, request, over_bridge)
+    assert isinstance(refused, Refused)
+    assert "own connection" in refused.reason
+
+    over_other_interface = over_bridge.model_copy(update={"device": "vc"})
+    assert isinstance(plan(network, request, over_other_interface), Plan)
