@@ -10,8 +10,13 @@ from tests.machines.machine import Machine
 
 STALL = """#!/bin/sh
 # Stands in for slow storage: the unit's processes stop for 2 s out of every 3.
-signal() { kill -"$1" $(cat "$(find /sys/fs/cgroup -path "*/$UNIT/cgroup.procs" | head -n 1)") 2>/dev/null; }
-while :; do signal STOP; sleep 2; signal CONT; sleep 1; done
+while :; do
+    pids=$(cat "$(find /sys/fs/cgroup -path "*/$UNIT/cgroup.procs" | head -n 1)")
+    kill -STOP $pids; sleep 2; kill -CONT $pids; sleep 1
+    # Wait until fewer than ten connections are queued. PostgreSQL forks for each, which can take more than that second
+    # on a busy machine. The remainder would then grow with each stall, and overflow any backlog.
+    while ss -Hln $QUEUE | grep -qE 'LISTEN +[0-9]{2}'; do sleep 0.1; done
+done 2>/dev/null
 """
 APP = """
 def app(environ, start):
@@ -118,7 +123,9 @@ def start_stalling(machine: Machine, server: Server) -> str:
     unit = machine.sh(f"echo {server.unit}")
     machine.sh(f"sysctl -w net.core.somaxconn=128; systemctl daemon-reload; systemctl start {server.start or unit}")
     machine.wait_until(f"ss -Hln {server.queue} | grep -q LISTEN")
-    machine.sh(f"sleep 1; systemd-run --unit=stall --setenv=UNIT={unit} sh /srv/stall.sh")
+    machine.sh(
+        f"sleep 1; systemd-run --unit=stall --setenv=UNIT={unit} --setenv=QUEUE='{server.queue}' sh /srv/stall.sh"
+    )
     return unit
 
 
