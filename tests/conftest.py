@@ -1,12 +1,14 @@
-"""What do all tests share? A real browser for those that look at a page, and patience."""
+"""Settings and fixtures for all tests: time limits, the order of files, isolation of workers, and a browser."""
 
 import contextlib
+import ctypes
 import functools
 import gc
 import logging
 import os
 import shutil
 import signal
+import subprocess
 import tempfile
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
@@ -25,7 +27,6 @@ from bot.core.visit.probe import Probe
 from bot.core.visit.program import section_seconds
 from netdiag_demo.slack import DeliveryTiming
 from netdiag_demo.slack import local as local_slack
-from tests import workers
 
 # What a busy machine is slow at is no fault of the example. Each run tries the same examples;
 # `HYPOTHESIS_PROFILE=thorough` tries many others.
@@ -80,12 +81,11 @@ LONGEST = (
     "terminal", "incident_accept", "kernel", "demo", "story", "year",
 )  # fmt: skip
 """Files that take longest, in this order. They begin first: one that begins late is alone at the end."""
-MANY = 1_000
-"""With more tests than this, what most of them need is made before they are shared between processes."""
+CLONE_NEWNET = 0x40000000
 
 
 @functools.cache
-def _waits(path: Path, kinds: tuple[str, ...] = WAITING[0] + WAITING[1]) -> bool:
+def _waits(path: Path, kinds: tuple[str, ...]) -> bool:
     return path.relative_to(Path(__file__).parent).as_posix().startswith(kinds)
 
 
@@ -99,23 +99,14 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     items.sort(key=lambda item: ranks.get(item.path.stem, len(ranks)))
 
 
-def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--workers", type=int, default=1, help="run the tests in so many processes")
+def pytest_configure(config: pytest.Config) -> None:
+    """Give each pytest-xdist worker its own network namespace, if it is allowed to create one.
 
-
-def pytest_runtestloop(session: pytest.Session) -> bool | None:
-    """Share the tests between processes, if there is more than one."""
-    number = session.config.getoption("--workers")
-    if number < 2 or session.testsfailed or session.config.option.collectonly:
-        return None  # pytest does what there is to do
-    session.config._tmp_path_factory.getbasetemp()  # type: ignore[attr-defined]  # one folder for all
-    if len(session.items) > MANY:
-        from tests.playbooks import shipped
-
-        shipped.build_pages()
-        gc.freeze()
-    workers.Crew(session, lambda item: _waits(item.path)).run(number)
-    return True
+    Otherwise workers compete for ports, and Chromium aborts a page load whenever another test adds an interface.
+    """
+    is_worker = hasattr(config, "workerinput")
+    if is_worker and ctypes.CDLL(None).unshare(CLONE_NEWNET) == 0:  # os.unshare needs Python 3.12
+        subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -202,7 +202,7 @@ SHELLS = {name: argv for name, *argv in (["dash"] * 2, ["bash"] * 2, ["busybox",
 def named_process(*command: str) -> Iterator[tuple[Popen[str], Callable[[str], tuple[str, str]]]]:
     """The process, and the function that gives it a name. That returns the start time and what the command printed."""
     came = {**os.environ, "SSH_CONNECTION": "127.0.0.1 50000 127.0.0.1 22"}
-    with Popen([sys.executable, "-B", "-c", NAMED, *command], stdin=PIPE, stdout=PIPE, text=True, env=came) as process:
+    with Popen([sys.executable, "-c", NAMED, *command], stdin=PIPE, stdout=PIPE, text=True, env=came) as process:
         assert process.stdin is not None
         assert process.stdout is not None
 

@@ -5,18 +5,12 @@ The exit status is 1 if netdiag gave a false cause or a fix that did not cure.
 
 import argparse
 import ctypes
-import gc
 import os
 import sys
 from collections.abc import Iterator
 from fnmatch import fnmatchcase
-from importlib import import_module
 from pathlib import Path
 
-from bot import actions, probes
-from bot.adapters.files.playbooks.load import load_playbooks
-from bot.settings import CHECKED_OUT_PLAYBOOKS
-from tests import quick_start
 from tests.accuracy.campaign import run_trials, select_faults
 from tests.accuracy.description import SITES, load_description
 from tests.accuracy.grading import Grade, grade_answer
@@ -83,7 +77,6 @@ def measure(arguments: argparse.Namespace) -> Iterator[Trial]:
     saved = load_trials(arguments.save, arguments.fault) if arguments.save and arguments.save.exists() else []
     yield from saved
     leave_network()
-    preload_netdiag()
     description = load_description(arguments.site)
     done = {trial.fault.name for trial in saved}
     faults = [one for one in select_faults(description, arguments.fault, arguments.seed) if one.name not in done]
@@ -101,15 +94,6 @@ def leave_network() -> None:
     """The site's addresses may exist in this machine's network too, so netdiag gets no network at all."""
     if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNET):
         raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
-
-
-def preload_netdiag() -> None:
-    """Fork each command from a process that has loaded netdiag. A new Python for each would double the CPU time."""
-    for module in ("bot.cli.commands", "bot.app.wiring", "bot.app.early_visits", "bot.adapters.ssh.remote"):
-        import_module(module)
-    load_playbooks(CHECKED_OUT_PLAYBOOKS, probes.catalog(), actions.catalog())
-    gc.freeze()
-    quick_start.install()
 
 
 if __name__ == "__main__":

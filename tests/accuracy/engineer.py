@@ -16,9 +16,10 @@ from typing import Any
 from netdiag_demo.fleet.disk import write_file
 from netdiag_demo.fleet.inventory_files import write_yaml
 from netdiag_demo.fleet.machine import PATH, find_tool
-from tests import quick_start
 from tests.accuracy.site import Place, Site
 
+INHERITED_VARIABLES = ("PYTHON", "LC_", "LANG", "TZ", "LD_")
+"""Prefixes of the environment variables that configure Python itself."""
 COMMAND_SECONDS = 600
 POLICY = {
     "people": {"oncall": {"terminal": "root"}},
@@ -70,7 +71,7 @@ class Engineer:
         environment = {
             "PATH": PATH,
             "HOME": str(self.home),
-            **{name: value for name, value in os.environ.items() if name.startswith(quick_start.READ_AT_START)},
+            **{name: value for name, value in os.environ.items() if name.startswith(INHERITED_VARIABLES)},
             "COLUMNS": "120",
             "NETDIAG_STATE": str(self.home / "state"),
             "NETDIAG_SSH_CONFIG": str(self.home / "ssh_config"),

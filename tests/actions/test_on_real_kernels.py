@@ -217,7 +217,7 @@ def leaking(space: Namespace) -> Iterator[Namespace]:
     assert process.stdout.readline() == "ready\n"
     yield space
     process.kill()
-    process.wait()
+    process.communicate()
 
 
 def connections(space: Namespace, state: str) -> int:

@@ -1,6 +1,7 @@
 """`netdiag sweep` with recorded hosts and a real store, without Slack."""
 
 import asyncio
+import io
 import json
 import os
 import signal
@@ -207,7 +208,7 @@ def test_a_digest_reads_from_what_is_new_to_what_was_held_back_and_nothing_of_a_
         missed=("2 runs missed (02:00, 03:00 UTC): the bot was not running",),
         grid={"node-1": (Status.OK, Status.CRITICAL), "well": (Status.OK, Status.OK)},
     )
-    console = PlainConsole(width=100, record=True, file=open(os.devnull, "w"))  # noqa: SIM115 - the output is discarded
+    console = PlainConsole(width=100, record=True, file=io.StringIO())
     console.print(digest_view.render_digest(told, Sweep("fleet", IntervalSchedule(900), "all", zone="Europe/Berlin")))
     text = console.export_text()
     order = [

@@ -63,7 +63,7 @@ async def start_netdiag(home: Path, proxy_url: str, *words: str, **settings: str
     environment = {f"NETDIAG_{name.upper()}": value for name, value in settings.items()}
     environment |= {"PATH": os.environ["PATH"], "HOME": str(home), "HTTPS_PROXY": proxy_url}
     return await asyncio.create_subprocess_exec(
-        *(sys.executable, "-B", "-m", "bot", *words),
+        *(sys.executable, "-m", "bot", *words),
         env=environment,
         cwd=home,
         stdout=asyncio.subprocess.PIPE,

@@ -31,7 +31,7 @@ def test_the_script_of_the_page_prints_findings(tmp_path: Path) -> None:
 
 def test_a_plugin_loads_neither_the_application_nor_the_command_line(tmp_path: Path) -> None:
     program = "import sys, bot.api; print(*{'bot.app', 'bot.cli', 'bot.engine'} & sys.modules.keys())"
-    done = run_python("0.2.0", tmp_path, "-B", "-c", program)
+    done = run_python("0.2.0", tmp_path, "-c", program)
     assert (done.returncode, done.stdout) == (0, "\n"), done.stderr
 
 

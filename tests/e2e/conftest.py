@@ -86,11 +86,9 @@ class Demo:
 def start_demo(directory: Path, *words: str, netdiag: Sequence[str] = NETDIAG) -> tuple[subprocess.Popen[bytes], Demo]:
     """`netdiag demo` on a free port, waited for until it says that it is ready."""
     (directory / "demo.ready").unlink(missing_ok=True)  # a killed one leaves it
-    log = (directory / "demo.log").open("wb")
-    process = subprocess.Popen(
-        [*netdiag, "demo", "--port", "0", "--state", str(directory), *words],
-        stdout=log, stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL,
-    )  # fmt: skip
+    command = [*netdiag, "demo", "--port", "0", "--state", str(directory), *words]
+    with (directory / "demo.log").open("wb") as log:
+        process = subprocess.Popen(command, stdout=log, stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL)
     try:
         _wait_for(process, directory)
     except BaseException:

@@ -48,9 +48,7 @@ def test_a_demo_comes_up_after_one_that_was_killed(tmp_path: Path) -> None:
     assert demo.somaxconn() == 128
     os.kill(first.pid, signal.SIGKILL)
     first.wait()
-    # -B starts a new Python, as the printed command does. A fork of this one would install probes with the tests'
-    # longer time limits, which the gate takes for another version.
-    second, again = start_demo(tmp_path, netdiag=[sys.executable, "-B", "-m", "bot"])
+    second, again = start_demo(tmp_path)
     try:
         assert again.somaxconn() == 128
         check_policy_and_sweep(again)
@@ -82,6 +80,7 @@ def test_without_the_right_to_make_hosts_recorded_ones_answer_and_are_named_so(t
         assert hosts["recorded-node-3"]["status"] == "critical"
         assert all(p["refused"] for host in hosts.values() for p in host["proposals"]), "a recording cannot be changed"
         browser = build_opener(HTTPCookieProcessor())
-        assert browser.open(demo.story["url"]).status == 200
+        with browser.open(demo.story["url"]) as response:
+            assert response.status == 200
     finally:
         assert stop_demo(process) == 0

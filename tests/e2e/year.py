@@ -15,14 +15,10 @@ import sys
 import tempfile
 from collections.abc import Sequence
 from contextlib import closing
-from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-from bot import actions, probes
-from bot.adapters.files.playbooks.load import load_playbooks
 from bot.adapters.store.tables import SCHEMA
-from tests import quick_start
 from tests.adapters.ssh import servers
 from tests.adapters.store import databases
 from tests.adapters.store.old import old_store
@@ -162,12 +158,7 @@ def walk(netdiag: Sequence[str]) -> None:
     """Go through the year with this netdiag, apart from the machine."""
     go_apart()
     place = Path.cwd()
-    if netdiag == HERE:  # each command is a copy of this process, which has imported and read everything already
-        for module in ("bot.app.serve", "bot.cli.commands"):
-            import_module(module)
-        load_playbooks(ROOT / "playbooks", probes.catalog(), actions.catalog())
-        quick_start.install()
-    else:
+    if netdiag != HERE:
         del os.environ["PYTHONPATH"]
     set_up(place)
     year = Year(place, netdiag)

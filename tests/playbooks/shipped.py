@@ -1,4 +1,4 @@
-"""The shipped playbooks, their cases and their pages: read when a test needs them, and once for all processes."""
+"""The shipped playbooks, their cases and their pages: read once, when a test first needs them."""
 
 from collections.abc import Callable, Mapping
 from functools import cache, wraps

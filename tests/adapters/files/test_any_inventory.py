@@ -1,6 +1,6 @@
 """Tests that inventories in the layouts of known projects give the logins that Ansible has for them.
 
-The expected hosts are written from Ansible's own answers. Where its programs are installed, they are asked again.
+The expected hosts are written from Ansible's own answers. The last test asks Ansible again.
 """
 
 import json
@@ -8,6 +8,7 @@ import os
 import re
 import shlex
 import subprocess
+import sysconfig
 from collections.abc import Mapping
 from pathlib import Path
 from shutil import which
@@ -21,7 +22,6 @@ from bot.core.hosts.host import Inventory
 from bot.core.hosts.ssh_arguments import parse_jump_command, parse_ssh_arguments
 
 CASES = sorted((Path(__file__).parent / "inventories").glob("*.yaml"))
-ANSIBLE = which("ansible-inventory")
 
 
 def write_case(file: Path, folder: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
@@ -68,12 +68,12 @@ exit 255
 """
 
 
-@pytest.mark.skipif(ANSIBLE is None, reason="needs ansible-core")
 @pytest.mark.parametrize("file", CASES, ids=lambda file: file.stem)
 def test_ansible_logs_in_there_too(file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     case = write_case(file, tmp_path, monkeypatch)
     if not case.get("ansible", True):
         pytest.skip("Ansible reads only a part of it")
+    monkeypatch.setenv("PATH", sysconfig.get_path("scripts"), prepend=os.pathsep)  # where ansible-core is installed
     inventory = load_inventory(Path(case["inventory"]))
     check(inventory, {**case, **case.get("with_ansible", {})}, tmp_path)
 

@@ -2,6 +2,7 @@
 
 import asyncio
 import hashlib
+import io
 from collections.abc import AsyncIterator, Mapping
 from types import MappingProxyType
 from typing import Any
@@ -39,6 +40,8 @@ async def base() -> AsyncIterator[str]:
 
 async def post(base: str, name: str, asked: Any = None, token: str = TOKEN) -> tuple[int, Any]:
     headers = {"Authorization": f"Bearer {token}"} if token else {}
+    if isinstance(asked, bytes):
+        asked = io.BytesIO(asked)  # aiohttp warns about a large body that is not a stream
     url, body = f"{base}/api/v1/{name}", {} if asked is None else {"data": asked}
     async with aiohttp.ClientSession(headers=headers) as session, session.post(url, **body) as reply:
         return reply.status, await reply.json()

@@ -1,6 +1,7 @@
 """The HTTP server on loopback with a real store: access, stored alerts, and answers."""
 
 import asyncio
+import io
 import json
 import socket
 from collections.abc import AsyncIterator, Awaitable, Callable
@@ -59,7 +60,7 @@ class Served:
             return answer.status, await answer.text(), answer.headers
 
     async def post(self, data: bytes, **headers: str) -> tuple[int, str]:
-        status, text, _ = await self.call("POST", "/alerts", data=data, headers={**JSON, **headers})
+        status, text, _ = await self.call("POST", "/alerts", data=io.BytesIO(data), headers={**JSON, **headers})
         return status, text
 
 

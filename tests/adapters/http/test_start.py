@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import socket
 from collections.abc import AsyncIterator, Collection, Mapping
 from contextlib import ExitStack, asynccontextmanager
 from pathlib import Path
@@ -127,16 +128,16 @@ async def test_slack_and_the_database_may_come_back_after_the_bot(
 async def test_a_bot_that_waits_for_everything_ends_at_once(tmp_path: Path, unused_tcp_port: int) -> None:
     """Slack and the database accept connections and say nothing, and another program has the address."""
     pytest.importorskip("asyncpg")
-    silent = await asyncio.start_server(lambda _reader, _writer: None, "127.0.0.1", unused_tcp_port)
+    silent = socket.create_server(("127.0.0.1", unused_tcp_port))  # the kernel completes the handshakes
     slack: Any = SimpleNamespace(
         bot_token="xoxb-1", app_token="xapp-1", api_url=f"http://127.0.0.1:{unused_tcp_port}/api/"
     )
     store = f"postgresql+asyncpg://netdiag@127.0.0.1:{unused_tcp_port}/netdiag"
-    with pytest.MonkeyPatch.context() as patch:
+    with silent, pytest.MonkeyPatch.context() as patch:
         patch.setattr("bot.adapters.store.server.CONNECT_TIMEOUT", 0.2)
         settings = configure(tmp_path, slack, unused_tcp_port, FILES, store=store)
         stop = asyncio.Event()
-        async with silent, asyncio.timeout(60), open_app(settings, service=True) as app:
+        async with asyncio.timeout(60), open_app(settings, service=True) as app:
             assert "timed out" in app.journal.hindrance
             async with asyncio.TaskGroup() as tasks:
                 work = tasks.create_task(run_bot(app, stop=stop, ready=asyncio.Event(), pauses=QUICK))

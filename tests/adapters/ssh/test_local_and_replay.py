@@ -77,7 +77,7 @@ async def test_a_program_with_a_nul_is_refused(shells: Shells) -> None:
 
 def test_asyncssh_is_not_imported_for_hosts_that_do_not_need_it() -> None:
     check = "import sys; import bot.adapters.ssh; sys.exit('asyncssh' in sys.modules)"
-    assert subprocess.run([sys.executable, "-B", "-c", check], check=False).returncode == 0
+    assert subprocess.run([sys.executable, "-c", check], check=False).returncode == 0
 
 
 @pytest.fixture

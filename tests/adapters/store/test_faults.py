@@ -5,7 +5,7 @@ import os
 import shutil
 import sqlite3
 import stat
-from contextlib import suppress
+from contextlib import closing, suppress
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -46,7 +46,7 @@ copy_begun = fill_once(begin)
 
 
 def edit(state: Path, statement: str, *values: object) -> None:
-    with sqlite3.connect(state / "netdiag.db") as database:
+    with closing(sqlite3.connect(state / "netdiag.db")) as database, database:
         assert database.execute(statement, values).rowcount != 0
     database.close()
 
@@ -96,7 +96,7 @@ async def test_a_store_that_is_not_understood_is_refused(tmp_path: Path, name: s
 
 
 async def test_another_programs_database_is_refused(tmp_path: Path) -> None:
-    with sqlite3.connect(tmp_path / "netdiag.db") as database:
+    with closing(sqlite3.connect(tmp_path / "netdiag.db")) as database, database:
         database.execute("CREATE TABLE customers (name)")
     database.close()
     with pytest.raises(ConfigError, match="not a netdiag store"):

@@ -3,6 +3,7 @@
 import asyncio
 import sqlite3
 from collections.abc import Mapping, Sequence
+from contextlib import closing
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -629,7 +630,7 @@ async def test_small_values_go_a_few_at_a_time(tmp_path: Path) -> None:
     clock = FakeClock()
     store = await Store.open(tmp_path, clock, retention=Retention(batch=ROWS_PER_TRANSACTION))
     await store.close()
-    with sqlite3.connect(tmp_path / "netdiag.db") as database:
+    with closing(sqlite3.connect(tmp_path / "netdiag.db")) as database, database:
         old = [("thread", f"r{number}", "{}", 0) for number in range(2 * ROWS_PER_TRANSACTION + 1)]
         database.executemany("INSERT INTO memory VALUES (?, ?, ?, ?)", old)
     database.close()
@@ -694,7 +695,7 @@ async def test_a_store_that_is_down_says_so_and_stores_no_half(tmp_path: Path) -
     store = await Store.open(tmp_path, FakeClock())
     mine = await store.history.claim(fire(), lease=LEASE)
     assert mine
-    with sqlite3.connect(tmp_path / "netdiag.db") as database:
+    with closing(sqlite3.connect(tmp_path / "netdiag.db")) as database, database:
         database.execute("CREATE TRIGGER full BEFORE INSERT ON faults BEGIN SELECT RAISE(ABORT, 'disk is full'); END")
     database.close()
     left = visited(seen(measures=(measure(1),)), faults=[fault()], sweep="fleet")
@@ -702,7 +703,7 @@ async def test_a_store_that_is_down_says_so_and_stores_no_half(tmp_path: Path) -
         await store.history.judged(replace(mine, digest=digest()), left)
     assert await store.history.fires() == [mine]
     assert await store.history.keys("node-1") == []
-    with sqlite3.connect(tmp_path / "netdiag.db") as database:
+    with closing(sqlite3.connect(tmp_path / "netdiag.db")) as database, database:
         database.execute("DROP TRIGGER full")
         database.execute("ALTER TABLE fires RENAME TO fires_2")
     database.close()

@@ -110,10 +110,9 @@ def test_killed_in_a_step_the_host_stays_locked_until_that_step_is_over(host: Fi
     go = host.root / "go"
     wait = ("sh", "-c", f"echo at >{host.root}/at; until [ -e {go} ]; do sleep 0.05; done")
     change = host.change(host.plan(steps=(host.write("new"), wait)))
-    running = host.start(host.program(change))
-    until((host.root / "at").exists, "the step begins")
-    running.kill()
-    running.wait()
+    with host.start(host.program(change)) as running:
+        until((host.root / "at").exists, "the step begins")
+        running.kill()
     host.layout = replace(host.layout, wait=1)
     busy = host.inquire(change)
     assert isinstance(busy, RefusedOnHost)
@@ -138,7 +137,9 @@ def plain(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[FileHost]:
 def test_without_flock_programs_at_once_execute_once(plain: FileHost) -> None:
     change = plain.change(confirm_within=30)
     running = [plain.start(plain.program(change)) for _ in range(4)]
-    statuses = sorted(one.wait(60) for one in running)
+    for one in running:
+        one.communicate(timeout=60)
+    statuses = sorted(one.returncode for one in running)
     assert statuses == [0, 12, 12, 12]
     assert plain.runs == 1
     assert not Path(plain.layout.lock + ".owner").is_symlink()
@@ -173,9 +174,8 @@ def test_without_flock_a_killed_programs_change_takes_itself_back(plain: FileHos
     at = plain.root / "at"
     wait = ("sh", "-c", f"echo at >{at}; sleep 1")
     change = plain.change(plain.plan(steps=(plain.write("new"), wait)))
-    running = plain.start(plain.program(change))
-    until(at.exists, "the step begins")
-    running.kill()
-    running.wait()
+    with plain.start(plain.program(change)) as running:
+        until(at.exists, "the step begins")
+        running.kill()
     until(lambda: plain.state(change) == "reverted", "the automatic revert")
     assert plain.now_is == "old"
