@@ -81,6 +81,21 @@ while :; do
   sleep 1
 done"""
 
+# ActiveConn includes unanswered SYNs, which IPVS keeps for a minute, so it outlasts the drain of a server that is gone.
+# This reads the connection table instead, which is slower. Without the expected header, awk and the step fail.
+WAIT_FOR_ESTABLISHED = r"""read -r up rest </proc/uptime; end=$((${up%.*} + $4))
+while :; do
+  active=$(ipvsadm -Lnc | awk -v service="$2" -v server="$3" '
+    $3 == "state" && $5 == "virtual" && $6 == "destination" { header = 1 }
+    $3 == "ESTABLISHED" && $5 == service && $6 == server { count++ }
+    END { print count + 0; exit !header }') || { echo "the IPVS connection table could not be read"; exit 1; }
+  [ "$active" -gt 0 ] || exit 0
+  read -r up rest </proc/uptime
+  [ "${up%.*}" -lt "$end" ] || {
+    echo "$active connections are still active: the drain needs more time"; exit 1; }
+  sleep 1
+done"""
+
 WATCH_ABSENCE = r"""read -r up rest </proc/uptime; end=$((${up%.*} + $4))
 while :; do
   if ipvsadm -Ln "$1" "$2" | awk -v server="$3" '$1 == "->" && $2 == server && $4 > 0 { up = 1 } END { exit !up }'; then
@@ -224,7 +239,7 @@ def _build_plan(server: RealServer, space: Namespace, table: Table) -> Plan:
     watcher, periods = _choose_watch(server, table.owner, only_drain=only_drain)
     watch = (script(WATCH_ABSENCE, str(SYNC_SECONDS)),) * periods
     drain_seconds = SHORT_DRAIN_SECONDS if periods > 1 else DRAIN_SECONDS
-    wait = script(WAIT_FOR_DRAIN, str(drain_seconds))
+    wait = script(WAIT_FOR_ESTABLISHED if server.syn_recv else WAIT_FOR_DRAIN, str(drain_seconds))
     after = f"{flag} -w 0 0 0, others yes" if only_drain else "absent, others yes"
     before = (drain,) if only_drain else (wait, remove) if server.weight == 0 else (drain, wait, remove)
     words = {
@@ -338,7 +353,7 @@ COMMANDS = (
     _command("read", _PROOF[0]),
     *(
         _command("read", write_script_call(text, f"<kind> {_TARGET} <seconds>"))
-        for text in (WAIT_FOR_DRAIN, WATCH_ABSENCE)
+        for text in (WAIT_FOR_DRAIN, WAIT_FOR_ESTABLISHED, WATCH_ABSENCE)
     ),
     _command("change", f"ipvsadm -e {_SERVER} <forward> -w 0", _TARGET),
     _command("change", f"ipvsadm -d {_SERVER}", _TARGET),

@@ -481,6 +481,32 @@ def test_a_server_is_waited_for_by_the_clock(
     assert says in done.stdout
 
 
+CONNECTIONS = """IPVS connection entries
+pro expire state       source             virtual            destination
+TCP 00:58  SYN_RECV    10.0.1.2:40000     10.9.0.1:6379      10.0.2.2:80
+TCP 14:58  ESTABLISHED 10.0.1.2:40001     10.9.0.1:6379      10.0.3.2:80
+"""
+
+
+@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize(
+    ("table", "server", "error"),
+    [
+        pytest.param(CONNECTIONS, "10.0.2.2:80", "", id="half-open"),
+        pytest.param(CONNECTIONS, "10.0.3.2:80", "still active", id="established"),
+        pytest.param("", "10.0.2.2:80", "could not be read", id="unreadable"),
+    ],
+)
+def test_the_drain_of_a_silent_server_waits_only_for_established_connections(
+    shell: list[str], table: str, server: str, error: str
+) -> None:
+    script = "ipvsadm() { cat; }; " + ipvs_prune.WAIT_FOR_ESTABLISHED
+    argv = [*shell, "-c", script, "sh", "-t", "10.9.0.1:6379", server, "0"]
+    done = subprocess.run(argv, input=table, capture_output=True, text=True, timeout=30, check=False)
+    assert done.returncode == (1 if error else 0)
+    assert error in done.stdout
+
+
 SLEEPS = 'n=0; sleep() { n=$((n + ${GROWS:-0})); [ -z "$GROWS" ] || echo "1 $n 1" >"$FILE"; }; '
 """Replaces sleep: while the script sleeps, the process waits this many nanoseconds for a CPU."""
 
