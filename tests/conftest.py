@@ -78,7 +78,7 @@ WAITING = (
 LONGEST = (
     "incident_ipvs", "month", "lifecycle", "text_stays_text", "field", "incident_vrrp", "incident_starved",
     "promises_of_undoing", "incident_memory", "visit", "fleet", "promises", "host_program", "openssh", "flows",
-    "terminal", "incident_accept", "kernel", "demo", "story", "year",
+    "terminal", "incident_accept", "kernel", "demo", "story", "year", "history", "url_credentials", "name_collisions",
 )  # fmt: skip
 """Files that take longest, in this order. They begin first: one that begins late is alone at the end."""
 CLONE_NEWNET = 0x40000000
