@@ -42,7 +42,9 @@ def test_an_overflow_is_fixed_and_rolled_back(machine: Machine, netdiag: Netdiag
     start_stalling(machine, server)
     with clients(machine, 8080, rate=server.rate) as load:
         assert load.measure(4).failed
-        (fix,) = netdiag.diagnose(machine, "listen-queue")["proposals"]
+        report = netdiag.diagnose(machine, "listen-queue")
+        assert report["proposals"], report["coverage"]
+        (fix,) = report["proposals"]
         result = netdiag.approve(fix["change"])
         assert (result["state"], result["effect"]) == ("done", "resolved"), result
         assert read_backlog(machine, server) == 4096
