@@ -242,12 +242,12 @@ async def test_a_button_asks_for_confirmation_and_then_the_message_changes(slack
     await expect(press).to_have_count(0)
 
 
-async def test_a_button_is_busy_until_it_is_acknowledged_and_says_when_it_is_not(slack, page) -> None:
+async def test_a_button_is_busy_until_it_is_acknowledged_and_says_when_it_is_not(slack, page, monkeypatch) -> None:
     from netdiag_demo.slack import DeliveryTiming
 
-    slack.desk.link.pace = DeliveryTiming(ack=0.5)
-    slack.faults.arm("drop", "interactive")
     await slack.command("alice", "#netops", "/netdiag node-3")
+    monkeypatch.setattr(slack.desk.link, "pace", DeliveryTiming(ack=0.5))
+    slack.faults.arm("drop", "interactive")
     press = channel(page).get_by_role("button", name="Deny")
     await press.click()
     await expect(press).to_have_attribute("aria-busy", "true")
