@@ -54,7 +54,7 @@ def test_a_demo_comes_up_after_one_that_was_killed(tmp_path: Path) -> None:
         check_policy_and_sweep(again)
         said = (tmp_path / "demo.log").read_text()
         assert "node-3 is broken: try /netdiag node-3" in said
-        (shown,) = re.findall(r"^  (.* run) node-3$", said, re.MULTILINE)  # as printed, from any folder
+        (shown,) = re.findall(r"^  (.* diagnose) node-3$", said, re.MULTILINE)  # as printed, from any folder
         done = subprocess.run(f"{shown} node-1 --window 0.5", shell=True, cwd="/", check=False, capture_output=True)
         assert done.returncode == 0, done.stdout.decode()
     finally:
