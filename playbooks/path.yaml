@@ -9,6 +9,7 @@ probes: [flow_route, flow_seen, flow_filter, flow_attempts]
 findings:
   - id: path-forwarding-off
     title: IP forwarding is disabled
+    keywords: [ip_forward, forwarding]
     traits: {layer: route, assumes: [routed-through]}
     let:
       ipv6: 'flow_route.to.contains(":")'
@@ -45,6 +46,7 @@ findings:
 
   - id: path-source-refused
     title: Strict rp_filter is dropping the connection
+    keywords: [rp_filter, RPF, asymmetric routing]
     traits: {layer: route, assumes: [no-snat]}
     when: >-
       flow_route.forth.outcome == "refused" && flow_route.source != "" && flow_route.strict
@@ -82,6 +84,7 @@ findings:
 
   - id: path-name-unknown
     title: The name does not resolve
+    keywords: [DNS, name resolution, getaddrinfo]
     traits: {layer: name, consistent_with: [refused]}
     let:
       asked: flow_route.defects.filter(d, d.kind == "unresolved")
@@ -104,6 +107,7 @@ findings:
 
   - id: path-no-route
     title: No route to the destination
+    keywords: [ENETUNREACH, network is unreachable, missing route]
     traits: {layer: route, assumes: [routed-through]}
     let:
       missing: flow_route.defects.filter(d, d.kind == "no-route")
@@ -140,6 +144,7 @@ findings:
 
   - id: path-ra-ignored
     title: The host is ignoring router advertisements
+    keywords: [accept_ra, SLAAC, IPv6]
     traits: {layer: route}
     let:
       link: flow_route.ignores_ra
@@ -171,6 +176,7 @@ findings:
 
   - id: path-address-gone
     title: Open connections have lost their source address
+    keywords: [DHCP, address change]
     traits: {layer: address}
     when: flow_route.lost_address != ""
     severity: critical
@@ -195,6 +201,7 @@ findings:
 
   - id: path-link-down
     title: An interface on the path is down
+    keywords: [NIC, administratively down]
     traits: {layer: link, rank: root}
     each: flow_route.defects
     as: d
@@ -226,6 +233,7 @@ findings:
 
   - id: path-address-missing
     title: A host does not have its address
+    keywords: [missing IP, DHCP]
     traits: {layer: address, rank: root}
     each: flow_route.defects
     as: d
@@ -259,6 +267,7 @@ findings:
 
   - id: path-prefix-differs
     title: The prefix length differs from the neighbors'
+    keywords: [netmask, subnet mask, CIDR]
     traits: {layer: address, rank: root}
     each: flow_route.defects
     as: d
@@ -290,6 +299,7 @@ findings:
 
   - id: path-static-neighbor-wrong
     title: A static neighbor entry has the wrong MAC address
+    keywords: [static ARP, permanent neighbor]
     traits: {layer: neighbor, rank: root, explains: [path-address-conflict]}
     each: flow_route.defects
     as: d
@@ -321,6 +331,7 @@ findings:
 
   - id: path-gateway-wrong
     title: A route has the wrong gateway
+    keywords: [default gateway, next hop]
     traits: {layer: route, rank: root}
     each: flow_route.defects
     as: d
@@ -349,6 +360,7 @@ findings:
 
   - id: path-recent-change
     title: A recent configuration change broke the connection
+    keywords: [drift, regression]
     traits:
       layer: route
       rank: root
@@ -374,6 +386,7 @@ findings:
 
   - id: path-route-discards
     title: A blackhole, unreachable or prohibit route matches
+    keywords: [blackhole, null route]
     traits: {layer: route, rank: root, intent: policy}
     each: flow_route.defects
     as: d
@@ -401,6 +414,7 @@ findings:
 
   - id: path-subnet-route-missing
     title: The route to a connected subnet is missing
+    keywords: [connected route, noprefixroute]
     traits: {layer: route, rank: root}
     each: flow_route.defects
     as: d
@@ -425,6 +439,7 @@ findings:
 
   - id: path-table-unused
     title: No routing rule selects the table that has the route
+    keywords: [ip rule, policy routing]
     traits: {layer: route, rank: root}
     each: flow_route.defects
     as: d
@@ -455,6 +470,7 @@ findings:
 
   - id: path-routing-daemon
     title: A routing daemon is not supplying the route
+    keywords: [BGP, OSPF, BIRD, FRR]
     traits: {layer: route, rank: root, explains: [path-no-route, path-answers-refused]}
     each: flow_route.defects
     as: d
@@ -487,6 +503,7 @@ findings:
 
   - id: path-routing-session
     title: The route is not arriving from a routing neighbor
+    keywords: [BGP, OSPF, adjacency, peering]
     traits: {layer: route, rank: root, explains: [path-no-route, path-answers-refused]}
     each: flow_route.defects
     as: d
@@ -518,6 +535,7 @@ findings:
 
   - id: path-routing-unread
     title: A route is missing, and the routing daemon could not be read
+    keywords: [BIRD, FRR, birdc, vtysh]
     traits: {layer: route, rank: fallback, explains: [path-no-route, path-answers-refused]}
     each: flow_route.defects
     as: d
@@ -539,6 +557,7 @@ findings:
 
   - id: path-tunnel-endpoint-wrong
     title: The tunnel has the wrong remote endpoint
+    keywords: [VXLAN, VTEP, GRE]
     traits: {layer: link, rank: root}
     each: flow_route.defects
     as: d
@@ -564,6 +583,7 @@ findings:
 
   - id: path-overlay-differs
     title: A node's route or tunnel entry for another node is missing or wrong
+    keywords: [CNI, flannel, FDB, VXLAN]
     traits: {layer: route, rank: root}
     each: flow_route.defects
     as: d
@@ -595,6 +615,7 @@ findings:
 
   - id: path-sysctl-blocks
     title: A sysctl is stopping the connection
+    keywords: [kernel parameter, TTL, forwarding]
     traits: {layer: route, rank: root}
     each: flow_route.defects
     as: d
@@ -624,6 +645,7 @@ findings:
 
   - id: path-dnat-mismatch
     title: The DNAT rule for the port does not apply
+    keywords: [port forwarding, hairpin NAT, NAT reflection]
     traits: {layer: firewall, consistent_with: [refused], assumes: [no-dnat]}
     let:
       miss: flow_filter.near_miss
@@ -655,6 +677,7 @@ findings:
 
   - id: path-backend-closed
     title: A published port leads to a closed port of the container
+    keywords: [docker-proxy, connection reset]
     traits: {layer: connection, consistent_with: [closed]}
     each: flow_route.defects
     as: d
@@ -680,6 +703,7 @@ findings:
 
   - id: path-resolver-differs
     title: resolv.conf differs from that of hosts where the name resolves
+    keywords: [DNS, nameserver, search domain]
     traits: {layer: name, rank: root, consistent_with: [refused]}
     each: flow_route.defects
     as: d
@@ -718,6 +742,7 @@ findings:
 
   - id: path-name-not-served
     title: The DNS server has no address for the name
+    keywords: [DNS, NXDOMAIN, missing record]
     traits: {layer: name, rank: root}
     each: flow_route.defects
     as: d
@@ -739,6 +764,7 @@ findings:
 
   - id: path-answer-differs
     title: The name has an outdated address
+    keywords: [DNS, stale record, hosts file]
     traits: {layer: name, rank: root, consistent_with: [refused]}
     each: flow_route.defects
     as: d
@@ -768,6 +794,7 @@ findings:
 
   - id: path-no-carrier
     title: The outgoing interface has no carrier
+    keywords: [cable, unplugged, linkdown]
     traits: {layer: link, rank: root, explains: [path-next-hop-silent, path-answers-lost]}
     let:
       # A bridge without containers has no carrier either, and there the route is at fault. A veth has its own finding.
@@ -799,6 +826,7 @@ findings:
 
   - id: path-tunnel-to-self
     title: The tunnel ends on this host
+    keywords: [VXLAN, VTEP, flannel]
     traits: {layer: route}
     let:
       replies: flow_route.forth.tunnel_remote == "" && flow_route.back != null
@@ -826,6 +854,7 @@ findings:
 
   - id: path-veth-detached
     title: The container's veth is down or detached
+    keywords: [bridge port, CNI]
     traits: {layer: link, explains: [path-next-hop-silent, path-answers-lost, path-route-shadowed], fix_in: host}
     let:
       side: 'flow_route.forth.port != null || flow_route.back == null ? flow_route.forth : flow_route.back'
@@ -860,6 +889,7 @@ findings:
 
   - id: path-route-shadowed
     title: A local subnet overlaps the peer's address
+    keywords: [subnet overlap, docker0, address pool]
     traits: {layer: route, explains: [path-next-hop-silent, path-answers-lost]}
     let:
       inbound: flow_route.back != null && flow_route.back.next_hop == flow_route.source && flow_route.source != ""
@@ -906,6 +936,7 @@ findings:
 
   - id: path-next-hop-silent
     title: The next hop is not responding
+    keywords: [ARP, NDP, EHOSTUNREACH, no route to host]
     traits: {layer: neighbor, intent: downtime}
     let:
       own: '[flow_route.forth.source, flow_route.back == null ? "" : flow_route.back.source]'
@@ -944,6 +975,7 @@ findings:
 
   - id: path-answers-refused
     title: No route back to the client
+    keywords: [return route, return path]
     traits: {layer: route, assumes: [no-snat]}
     when: flow_route.back != null && flow_route.back.outcome == "refused"
     severity: critical
@@ -968,6 +1000,7 @@ findings:
 
   - id: path-answers-lost
     title: The next hop for replies is not responding
+    keywords: [ARP, NDP, return path]
     traits: {layer: neighbor, assumes: [no-snat]}
     when: 'flow_route.back != null && flow_route.back.neighbour in ["FAILED", "INCOMPLETE"]'
     severity: critical
@@ -990,6 +1023,7 @@ findings:
 
   - id: path-not-listening
     title: Nothing is listening on the port
+    keywords: [ECONNREFUSED, connection refused, closed port]
     traits: {layer: connection, rank: symptom, consistent_with: [refused], assumes: [no-dnat], intent: downtime}
     let:
       service: flow_attempts.compared.service
@@ -1019,6 +1053,7 @@ findings:
 
   - id: path-no-real-servers
     title: The IPVS service has no real servers
+    keywords: [LVS, no backends, no endpoints]
     traits: {layer: firewall, consistent_with: [refused]}
     when: flow_route.virtual && size(flow_route.servers) == 0
     severity: critical
@@ -1039,6 +1074,7 @@ findings:
 
   - id: path-loopback-only
     title: The server is listening on loopback only
+    keywords: [localhost, bind address, connection refused]
     traits: {layer: connection, rank: symptom, consistent_with: [refused], assumes: [no-dnat]}
     when: >-
       flow_route.forth.outcome == "local" && size(flow_seen.listeners) > 0 && !flow_route.to.startsWith("127.")
@@ -1065,6 +1101,7 @@ findings:
 
   - id: path-bound-elsewhere
     title: The server is listening on a different address
+    keywords: [bind address, connection refused]
     traits: {layer: connection, rank: symptom, consistent_with: [refused], assumes: [no-dnat]}
     let:
       ipv6: flow_route.to.contains(":")
@@ -1093,6 +1130,7 @@ findings:
 
   - id: path-queue-full
     title: The accept queue is full
+    keywords: [backlog, somaxconn, listen queue]
     traits: {layer: connection, consistent_with: [connected], assumes: [no-dnat]}
     each: flow_seen.listeners
     as: l
@@ -1118,6 +1156,7 @@ findings:
 
   - id: path-filtered
     title: A firewall rule is blocking the connection
+    keywords: [iptables, nftables, ufw, firewalld, DROP, REJECT]
     traits: {layer: firewall, consistent_with: [refused], intent: policy}
     let:
       certain: '[flow_filter.decided_by, flow_filter.reply_decided_by].filter(d, d != null)'
@@ -1253,6 +1292,7 @@ findings:
 
   - id: path-tracking-full
     title: The conntrack table is full
+    keywords: [nf_conntrack_max, table full]
     traits: {layer: firewall}
     when: flow_seen.limit > 0 && flow_seen.entries * 100 >= flow_seen.limit * 98
     severity: critical
@@ -1286,6 +1326,7 @@ findings:
 
   - id: path-large-packets-lost
     title: Path MTU black hole
+    keywords: [PMTUD, MSS clamping, fragmentation needed]
     traits: {layer: link, consistent_with: [connected, answered, degraded]}
     let:
       largest: flow_attempts.largest
@@ -1320,6 +1361,7 @@ findings:
 
   - id: path-flow-stale
     title: A stale conntrack entry points to an old backend
+    keywords: [UDP, NAT, kube-proxy]
     traits: {layer: firewall, consistent_with: [connected, answered]}
     each: flow_seen.tracked
     as: t
@@ -1360,6 +1402,7 @@ findings:
 
   - id: path-flow-bypasses-nat
     title: A stale conntrack entry is bypassing DNAT
+    keywords: [UDP, port forwarding]
     traits: {layer: firewall, consistent_with: [refused, connected, answered]}
     each: flow_seen.tracked
     as: t
@@ -1393,6 +1436,7 @@ findings:
 
   - id: path-wireguard-no-peer
     title: The address is missing from the WireGuard peer's AllowedIPs
+    keywords: [VPN, cryptokey routing]
     traits: {layer: route}
     let:
       address: flow_attempts.compared.not_allowed
@@ -1423,6 +1467,7 @@ findings:
 
   - id: path-duplicate-mac
     title: Two bridge ports use the same MAC address
+    keywords: [MAC conflict, MAC flapping]
     traits: {layer: link}
     let:
       c: flow_attempts.compared
@@ -1450,6 +1495,7 @@ findings:
 
   - id: path-rule-missing
     title: No routing rule selects the source's table
+    keywords: [ip rule, policy routing, source routing]
     traits: {layer: route}
     let:
       tables: flow_seen.other_tables.filter(name, flow_seen.other_tables[name] != flow_route.forth.interface)
@@ -1484,6 +1530,7 @@ findings:
 
   - id: path-name-elsewhere
     title: The name resolves to the wrong address
+    keywords: [DNS, hosts file, wrong IP]
     traits:
       layer: name
       consistent_with: [refused]
@@ -1516,6 +1563,7 @@ findings:
 
   - id: path-address-stale
     title: The client is using an outdated address
+    keywords: [DNS cache, old IP]
     traits:
       layer: name
       consistent_with: [refused]
@@ -1552,6 +1600,7 @@ findings:
 
   - id: path-bridge-bypasses-nat
     title: Replies bypass NAT
+    keywords: [br_netfilter, bridge-nf-call-iptables]
     traits: {layer: firewall}
     let:
       setting: 'flow_route.to.contains(":") ? "net.bridge.bridge-nf-call-ip6tables" : "net.bridge.bridge-nf-call-iptables"'
@@ -1601,6 +1650,7 @@ findings:
 
   - id: path-hairpin-off
     title: A container cannot reach itself through NAT
+    keywords: [hairpin mode, NAT loopback]
     traits: {layer: link}
     let:
       port: flow_route.forth.port
@@ -1631,6 +1681,7 @@ findings:
 
   - id: path-not-masqueraded
     title: Outgoing packets are not masqueraded
+    keywords: [SNAT, MASQUERADE, egress]
     traits: {layer: firewall, rank: symptom}
     let:
       c: flow_attempts.compared
@@ -1672,6 +1723,7 @@ findings:
 
   - id: path-replies-leave-elsewhere
     title: Replies are leaving through a different interface
+    keywords: [asymmetric routing, multihoming]
     traits: {layer: route, rank: symptom}
     # an address on lo or a dummy interface is meant to be answered through another one
     when: >-
@@ -1703,6 +1755,7 @@ findings:
 
   - id: path-old-connections-hang
     title: Existing connections hang, but new ones work
+    keywords: [idle timeout, keepalive, connection pool]
     traits: {layer: connection, consistent_with: [connected, answered]}
     let:
       reset: flow_attempts.compared.observed == "reset"
@@ -1751,6 +1804,7 @@ findings:
 
   - id: path-address-conflict
     title: Another machine is answering for the address
+    keywords: [IP conflict, ARP conflict]
     traits: {layer: neighbor, consistent_with: [refused]}
     let:
       c: flow_attempts.compared
@@ -1790,6 +1844,7 @@ findings:
 
   - id: path-duplicate-address
     title: Duplicate IP address
+    keywords: [IP conflict, ARP conflict, arping]
     traits:
       layer: address
       rank: root
@@ -1823,6 +1878,7 @@ findings:
 
   - id: path-mac-shared
     title: Duplicate MAC address
+    keywords: [MAC conflict, cloned VM]
     traits: {layer: link, rank: root}
     each: flow_route.defects
     as: d
@@ -1846,6 +1902,7 @@ findings:
 
   - id: path-duplicate-suspected
     title: Several replies to one ARP or NDP request
+    keywords: [IP conflict, proxy ARP]
     traits:
       layer: address
       rank: fallback
@@ -1875,6 +1932,7 @@ findings:
 
   - id: path-vrrp-no-failover
     title: The VRRP address is not failing over
+    keywords: [keepalived, VIP, nopreempt]
     traits:
       layer: connection
       consistent_with: [refused]
@@ -1912,6 +1970,7 @@ findings:
 
   - id: path-refused-in-transit
     title: A device on the path is refusing the connection
+    keywords: [middlebox, RST, firewall]
     traits: {layer: firewall, consistent_with: [refused]}
     let:
       c: flow_attempts.compared
@@ -1942,6 +2001,7 @@ findings:
 
   - id: path-other-address-works
     title: Only some of the server's addresses are reachable
+    keywords: [dual stack, IPv6, AAAA]
     traits: {layer: connection}
     let:
       other: flow_attempts.compared.working_address
@@ -1973,6 +2033,7 @@ findings:
 
   - id: path-ebpf-refused
     title: An eBPF program is failing connect()
+    keywords: [Cilium, Calico, EPERM, ClusterIP]
     traits: {layer: firewall}
     let:
       error: 'flow_attempts.attempts[0].outcome == "forbidden" ? "EPERM" : "EHOSTUNREACH"'
@@ -2007,6 +2068,7 @@ findings:
 
   - id: path-ebpf-unread
     title: An eBPF dataplane handles the connection
+    keywords: [Cilium, Calico, network policy, ClusterIP]
     traits: {layer: connection, rank: fallback}
     when: >-
       flow_route.bypasses_firewall && size(flow_attempts.attempts) > 0
@@ -2034,6 +2096,7 @@ findings:
 
   - id: path-lost-in-transit
     title: The next host has no trace of the connection
+    keywords: [security group, cloud firewall, timeout]
     traits: {layer: connection, rank: fallback}
     let:
       c: flow_attempts.compared
@@ -2080,6 +2143,7 @@ findings:
 
   - id: path-real-server-closed
     title: An IPVS real server is not listening
+    keywords: [LVS, backend, connection refused]
     traits: {layer: firewall, consistent_with: [refused], explains: [path-not-listening]}
     each: flow_route.servers
     as: s
@@ -2110,6 +2174,7 @@ findings:
 
   - id: path-server-silent
     title: A backend is not responding
+    keywords: [load balancer, real server, endpoint]
     traits: {layer: firewall, rank: symptom, explains: [path-next-hop-silent], intent: downtime}
     each: flow_seen.tracked
     as: t
@@ -2162,6 +2227,7 @@ findings:
   # The findings below compare counters before and after the test traffic: see engine/path/bottlenecks.py.
   - id: path-shaped
     title: A traffic shaper is limiting the connection
+    keywords: [tc, qdisc, bandwidth limit]
     traits: {layer: link, consistent_with: [degraded]}
     each: flow_attempts.bottlenecks
     as: b
@@ -2192,6 +2258,7 @@ findings:
 
   - id: path-packets-dropped
     title: A host is dropping some of the packets
+    keywords: [packet loss, qdisc]
     traits: {layer: link, consistent_with: [degraded]}
     each: flow_attempts.bottlenecks
     as: b
@@ -2225,6 +2292,7 @@ findings:
 
   - id: path-link-loss
     title: Packets are lost between two hosts
+    keywords: [packet loss, retransmissions]
     traits: {layer: link, rank: symptom, consistent_with: [degraded]}
     each: flow_attempts.bottlenecks
     as: b
@@ -2250,6 +2318,7 @@ findings:
 
   - id: path-container-down
     title: The container is not running
+    keywords: [Docker, Podman, exited]
     traits: {layer: connection, rank: root, consistent_with: [refused], intent: downtime, fix_in: host}
     each: flow_route.defects
     as: d
@@ -2277,6 +2346,7 @@ findings:
 
   - id: path-networks-separate
     title: The containers are on different networks
+    keywords: [Docker, Podman, Compose]
     traits: {layer: route, rank: root, explains: [path-filtered, path-no-route], fix_in: host}
     each: flow_route.defects
     as: d
@@ -2309,6 +2379,7 @@ findings:
 
   - id: path-network-without-dns
     title: The container's network has no DNS
+    keywords: [Docker, Podman, default bridge]
     traits: {layer: name, rank: root, fix_in: host}
     each: flow_route.defects
     as: d
@@ -2338,6 +2409,7 @@ findings:
 
   - id: path-network-isolated
     title: The container's network is isolated
+    keywords: [Docker, Podman, internal network]
     traits: {layer: route, rank: root, consistent_with: [refused], explains: [path-filtered], intent: policy, fix_in: host}
     each: flow_route.defects
     as: d
@@ -2367,6 +2439,7 @@ findings:
 
   - id: path-bridge-address-missing
     title: A container bridge does not have its gateway address
+    keywords: [docker0, systemd-networkd]
     traits: {layer: link, rank: root, consistent_with: [refused, closed], explains: [path-next-hop-silent], fix_in: host}
     each: flow_route.defects
     as: d
@@ -2393,6 +2466,7 @@ findings:
 
   - id: path-published-port-closed
     title: The container is not listening on the target of its published port
+    keywords: [Docker, Podman, port mapping]
     traits:
       layer: connection
       rank: root
@@ -2428,6 +2502,7 @@ findings:
 
   - id: path-published-elsewhere
     title: The port is published on another address
+    keywords: [Docker, Podman, port mapping, localhost]
     traits: {layer: connection, rank: root, consistent_with: [refused], intent: policy, fix_in: host}
     each: flow_route.defects
     as: d
@@ -2452,6 +2527,7 @@ findings:
 
   - id: path-engine-rules-missing
     title: The container engine's firewall rules are missing
+    keywords: [Docker, Podman, iptables flush, firewall reload]
     traits: {layer: firewall, rank: root, consistent_with: [refused, connected], fix_in: host}
     each: flow_route.defects
     as: d
@@ -2481,6 +2557,7 @@ findings:
 
   - id: path-container-dns-failing
     title: The container uses another DNS server than its host
+    keywords: [Docker, Podman, resolv.conf]
     traits: {layer: name, rank: root, consistent_with: [refused], fix_in: host}
     each: flow_route.defects
     as: d

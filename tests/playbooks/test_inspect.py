@@ -25,10 +25,13 @@ def list_findings(name: str) -> Iterator[tuple[Snapshot, Finding]]:
             yield seen, finding
 
 
+def test_every_finding_has_keywords() -> None:
+    assert [one.id for spec in SPECS.values() for one in spec.findings if not one.keywords] == []
+
+
 @pytest.mark.parametrize("name", DIAGNOSED)
-def test_every_finding_has_keywords_and_a_command(name: str) -> None:
+def test_every_finding_has_a_command(name: str) -> None:
     findings = SPECS[name].findings
-    assert [one.id for one in findings if not one.keywords] == []
     assert {one.id for one in findings if not one.inspect} <= WITHOUT_COMMAND
 
 

@@ -18,6 +18,8 @@ class FindingName:
     title: str
     keywords: tuple[str, ...] = ()
     playbook: str = ""
+    path_only: bool = False
+    """Whether only a trace reports it. It has no history and no notifications, so a keyword only suggests it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,7 +66,7 @@ class FindingIndex:
             return FindingMatches(term, ())
         by_id = [one for one in self.names.values() if one.id == term.lower().replace("_", "-")]
         by_keyword = [one for one in self.names.values() if words in map(_split_words, one.keywords)]
-        named = by_id or by_keyword
+        named = by_id or [one for one in by_keyword if not one.path_only]
         if len(named) == 1:
             return FindingMatches(term, tuple(named), named[0].id)
         related = [one for one in self.names.values() if one not in named and _mentions(one, words)]

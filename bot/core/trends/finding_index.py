@@ -20,6 +20,8 @@ SWEEP_FINDINGS = FindingIndex.of(
 
 
 def index_findings(playbooks: Iterable[Playbook]) -> FindingIndex:
-    checks = (check for playbook in playbooks for check in playbook.checks)
-    names = (FindingName(check.id, check.title, check.keywords, check.playbook) for check in checks)
+    names: list[FindingName] = []
+    for playbook in playbooks:
+        path_only = bool(playbook.on_path) and playbook.on_request
+        names += (FindingName(one.id, one.title, one.keywords, one.playbook, path_only) for one in playbook.checks)
     return FindingIndex.of((*names, *SWEEP_FINDINGS.names.values()))

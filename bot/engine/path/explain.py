@@ -20,6 +20,7 @@ from bot.engine.path.compare import (
     name_services,
 )
 from bot.engine.path.container_defects import find_container_defects, follow_proxy, may_be_proxy
+from bot.engine.path.dataplane import stop_at_dataplane
 from bot.engine.path.defects import add_defects, attach_defects
 from bot.engine.path.duplicates import find_duplicates, has_unexpected_mac
 from bot.engine.path.hops import NOT_REQUESTED, Attempts, InspectedHop, find_certain_cause, list_results
@@ -55,6 +56,7 @@ async def investigate(
     """
     if attempts is NOT_REQUESTED:
         hops = [inspector.build_hop(step, attempts) for step in path.steps]
+        path, hops = await stop_at_dataplane(inspector, search, path, hops)
         if find_certain_cause(hops):
             hops = await add_defects(inspector, search, hops, attempts)
         return path, await inspector.run_other_playbooks(hops, SHORT_WINDOW)
@@ -78,6 +80,9 @@ async def investigate(
         hops = await _inspect_behind_listener(inspector, search, hops, attempts)
         return path, await attach_defects(inspector, hops, found, attempts)
 
+    path, hops = await stop_at_dataplane(inspector, search, path, hops)
+    if hops[-1].step.may_translate:  # every comparison below assumes that the destination is known
+        return path, dismiss_symptoms(hops)
     hops = await follow_proxy(inspector, search, hops, attempts)
     hops = await compare_hops(inspector, search, name_services(inspector, hops))
     may_send_burst = budget > KNOCKS

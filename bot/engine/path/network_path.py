@@ -28,6 +28,8 @@ class RouteStep:
     route: FlowRouteFacts | Unknown
     stray: bool = False
     """Whether the host neither has the destination address nor is a router for it. It may still translate it."""
+    may_translate: bool = False
+    """Whether an eBPF program may change the destination here, so that its routes and rules need not apply."""
 
     @property
     def namespace(self) -> NamespaceRef:

@@ -19,6 +19,8 @@ def premises_hold(finding: Finding, step: RouteStep, results: Sequence[AttemptRe
     if step.is_destination and not translates and assumes(finding, Premise.ROUTED_THROUGH):
         return False
     traits = get_traits(finding)
+    if step.may_translate and traits.layer is not Layer.NAME and "dataplane" not in finding.evidence:
+        return False
     is_compared = traits.rank is Rank.ROOT and not assumes(finding, Premise.ROUTED_THROUGH)
     if step.stray and not translates and traits.layer is not Layer.ADDRESS and not is_compared:
         return False
@@ -35,6 +37,8 @@ def withhold_unproven_offers(finding: Finding) -> Finding:
 def describe_dead_end(step: RouteStep) -> str:
     """Why a host that translates nothing does not take the packets, where no finding may say so. "" if it does."""
     address = step.flow.to
+    if step.may_translate:
+        return f"may translate {address} in eBPF, which netdiag cannot read"
     if step.stray and step.is_destination:
         return f"does not have the address {address}"
     if step.stray:

@@ -24,6 +24,7 @@ def resolve(term: str) -> FindingSelector:
         ("expiry", "certificate-ends"),
         ("close_wait", "close-wait-leak"),
         ("conntrack-full", "conntrack-full"),
+        ("table full", "conntrack-full"),
         ("tcp-*", "tcp-*"),
     ],
 )
@@ -37,6 +38,7 @@ def test_a_term_for_one_finding_becomes_its_id(term: str, finding: str) -> None:
         ("somaxconn", "accept-queue-overflow: .*backlog-capped: "),
         ("dns", "matches .* findings.*dns-server-silent: "),
         ("everything", "is not a finding ID or keyword.*card-takes-everything: "),
+        ("ospf", "path-routing-daemon: .*path-routing-session: "),
         ("martain", 'unknown finding "martain"; did you mean "martian"'),
         ("--", 'unknown finding "--"'),
     ],

@@ -85,3 +85,19 @@ async def test_a_loss_between_two_hosts_is_reported_as_an_observation() -> None:
     assert name_cause(report) == ("client", "path-lost-in-transit")
     assert split_summary(report)[1].startswith("The cause is unknown. ")
     assert report.observations
+
+
+async def test_no_hop_is_blamed_for_an_address_that_an_ebpf_dataplane_may_translate() -> None:
+    """Only Cilium's interface is there, which is all that netdiag can see of it."""
+    async with network() as net:
+        net.run("router", "ip route add blackhole 10.96.0.0/12; ip route add blackhole 10.66.3.2")
+        without_dataplane = await net.ask("10.96.0.10:80")
+        net.run("client", "ip link add cilium_host type veth peer name cilium_net")
+        service = await net.ask("10.96.0.10:80")
+        routes_only = await net.ask("10.96.0.10")
+        known_host = await net.ask(SERVER)
+    assert name_cause(without_dataplane) == name_cause(known_host) == ("router", "path-route-discards")
+    assert name_cause(service) == ("client", "path-ebpf-unread")
+    assert [hop.host for hop in service.hops] == ["client"]
+    assert "may be a ClusterIP" in service.unknown[0]
+    assert (routes_only.status, routes_only.broken_at) == ("unknown", None)
