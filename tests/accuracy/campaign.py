@@ -22,7 +22,7 @@ def select_faults(description: Description, patterns: Sequence[str], seed: int) 
 
 def run_trials(plan: Plan, faults: Sequence[Fault], count: int, jobs: int) -> Iterator[Trial]:
     """Start faults in their order, until `count` of them had an impact."""
-    waiting = screen(plan.description, faults, jobs)
+    waiting = screen(plan.description, faults, count, jobs)
     running: set[Future[Trial]] = set()
     with ThreadPoolExecutor(jobs) as pool:
         while count > 0:

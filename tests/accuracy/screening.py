@@ -13,14 +13,16 @@ from tests.accuracy.faults import Fault
 from tests.accuracy.site import Site, build_site
 
 RECOVERY_SECONDS = 3
-BATCH = 500
-"""Faults that are screened at a time, so that a small sample does not wait for all of them."""
+MIN_BATCH = 500
+CANDIDATES_PER_TRIAL = 30
+"""Each batch needs new sites for all places, so it should be about as large as the sample needs."""
 
 
-def screen(description: Description, faults: Sequence[Fault], jobs: int) -> Iterator[Fault]:
-    """The faults in their order, without the sysctls that have no impact."""
-    for start in range(0, len(faults), BATCH):
-        batch = faults[start : start + BATCH]
+def screen(description: Description, faults: Sequence[Fault], count: int, jobs: int) -> Iterator[Fault]:
+    """The faults in their order, without the sysctls that have no impact. `count` is the size of the sample."""
+    size = max(MIN_BATCH, count * CANDIDATES_PER_TRIAL)
+    for start in range(0, len(faults), size):
+        batch = faults[start : start + size]
         sysctls = sorted((fault for fault in batch if fault.undo), key=_group_key)
         groups = [list(group) for _, group in groupby(sysctls, _group_key)]
         with ThreadPoolExecutor(jobs) as pool:
