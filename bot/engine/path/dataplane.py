@@ -42,7 +42,8 @@ async def _may_be_cluster_ip(
         return False
     if any(map(_is_on_link, (node, *later))) or any(map(_has_tracked, later)):
         return False
-    return await search.find(address, "", node.namespace) is None
+    owner = await search.find(address, "", node.namespace)
+    return owner is None and address not in search.owners.spots  # `find` gives none of several owners
 
 
 def _is_on_link(hop: InspectedHop) -> bool:
