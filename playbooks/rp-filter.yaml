@@ -2,7 +2,7 @@ name: rp-filter
 title: Reverse path filter
 about: Is rp_filter dropping IPv4 packets because the route back to their source uses another interface?
 on_path: [router, server]
-probes: [rp_filter, tcp_ext, netns, sysctl_net]
+probes: [rp_filter, tcp_ext, netns, sysctl_net, routes, links]
 
 findings:
   - id: rp-filter-drops
@@ -20,6 +20,16 @@ findings:
       label: 'id in netns.namespaces ? netns.namespaces[id].label : "net:[" + id + "]"'
       # If only one interface is strict and its name is valid in a sysctl key, changing that interface is enough.
       narrow: filter.all == 0 && size(strict) == 1 && string(strict[0]).matches("^[A-Za-z0-9_-]+$")
+      # The counter includes spoofed packets on an uplink and sources without a route, and loose mode is no fix for
+      # either. So the drops must be on another interface: no uplink is strict, or one interface received about that many
+      # more packets than it sent. Recordings of earlier releases have no routes, and keep their offer.
+      one_way: >-
+        label == "host" && links.links.exists(l, l.name in strict && !(l.name in filter.uplinks)
+        && (l.delta.rx_packets - l.delta.tx_packets) * 2 >= dropped
+        && l.delta.rx_packets - l.delta.tx_packets <= dropped * 2)
+      asymmetric: >-
+        dropped > 1 && (filter.uplinks == null
+        || size(filter.uplinks) > 0 && (!filter.uplinks.exists(name, name in strict) || one_way))
     when: dropped > 0 && size(strict) > 0
     whole: false
     severity:
@@ -74,14 +84,14 @@ findings:
     explains: [ipvs-blackhole-real-server, path-source-refused]
     offer:
       - action: sysctl.set
-        when: narrow
+        when: asymmetric && narrow
         with:
           netns: "{id}"
           key: "net.ipv4.conf.{strict[0]}.rp_filter"
           value: "2"
         say: Loose mode still drops packets from sources that have no route.
       - action: sysctl.set
-        when: '!narrow'
+        when: asymmetric && !narrow
         with:
           netns: "{id}"
           key: net.ipv4.conf.all.rp_filter
@@ -91,6 +101,9 @@ findings:
           Loose mode still drops packets from sources that have no route.
     looks_like:
       - "An interface with rp_filter=1 is not in strict mode if net.ipv4.conf.all.rp_filter is 2, because the larger value applies."
+      - >-
+        Spoofed packets raise the same counter, so the fix is offered only for drops on an interface other than that of
+        the default route. For any other, `netdiag path` from an affected client proves the cause and offers the fix.
       - Loose mode also drops packets from sources without a route. See `rp-filter-unroutable`.
       - This check covers IPv4 only. IPv6 has no rp_filter sysctl, and uses firewall rules for the same purpose.
     sources:

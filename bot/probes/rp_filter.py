@@ -11,6 +11,7 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, Reading, Scope
 from bot.core.visit.scripts import read_script
 from bot.probes._text import require_evidence, require_tools, split_by_namespace
+from bot.probes.routes import RoutesFacts, Routing
 
 STRICT = 1
 
@@ -26,6 +27,8 @@ class ReversePathFilter(Facts):
     """Interfaces in strict mode, where max(all, own) is 1, excluding loopback."""
     loose: list[str]
     """Interfaces in loose mode, where max(all, own) is 2, excluding loopback."""
+    uplinks: list[str] | None = None
+    """Interfaces with an IPv4 default route; null if the visit has no routing tables."""
 
 
 class RpFilterFacts(Facts):
@@ -50,7 +53,16 @@ def parse(readings: Sequence[Reading], seen: JoinedFacts) -> RpFilterFacts:
     if not found:
         raise ParseError("no reverse path filters")
     # A namespace without values was deleted during the visit.
-    return RpFilterFacts(namespaces={inode: _parse_filters(lines) for inode, lines in found.items() if lines})
+    filters = {inode: _parse_filters(lines) for inode, lines in found.items() if lines}
+    routes = seen.get("routes")
+    if isinstance(routes, RoutesFacts):
+        filters = {inode: _add_uplinks(one, routes.namespaces.get(inode)) for inode, one in filters.items()}
+    return RpFilterFacts(namespaces=filters)
+
+
+def _add_uplinks(filters: ReversePathFilter, table: Routing | None) -> ReversePathFilter:
+    defaults = table.default4 if table else []
+    return filters.model_copy(update={"uplinks": [route.interface for route in defaults]})
 
 
 def _parse_filters(lines: str) -> ReversePathFilter:
@@ -85,5 +97,6 @@ PROBE = Probe(
     scope=Scope.NETNS,
     max_bytes=1_048_576,
     after=("netns",),
+    beside=("routes",),
     gather=GATHER,
 )

@@ -1163,7 +1163,7 @@ rp-filter-drops:
     result: 'undecided'
   'dropped > 0':
     case: a-forged-packet-now-and-then
-    result: 'info, no offer 1, offer 2'
+    result: 'info, no offer 1, no offer 2'
   'size(strict) > 0 (2)':
     case: no-route-to-the-source
     result: 'healthy'
@@ -1173,12 +1173,12 @@ rp-filter-drops:
   'filter.all == 0':
     case: strict-on-one-interface
     set:
-      "rp_filter|namespaces|4026532638|all": 1
+      "rp_filter|namespaces|4026532254|all": 1
     result: 'warning, no offer 1, offer 2'
   'size(strict) == 1':
     case: strict-by-all
     set:
-      "rp_filter|namespaces|4026532638|all": 0
+      "rp_filter|namespaces|4026532241|all": 0
     result: 'warning, no offer 1, offer 2'
 
 rp-filter-unroutable:
@@ -1191,7 +1191,7 @@ rp-filter-unroutable:
   'dropped > 0 (2)':
     case: no-route-to-the-source
     set:
-      "tcp_ext|namespaces|4026532713|delta|IPReversePathFilter": 1
+      "tcp_ext|namespaces|4026532435|delta|IPReversePathFilter": 1
     result: 'info; undecided'
 
 close-wait-leak:

@@ -506,8 +506,20 @@ ipv6-packets-lost:
 
 # rp-filter
 rp-filter-drops:
+  given: {label: host, narrow: true, filter: {uplinks: [eth0]}}
   pairs:
     - {strict: [eth0], delta(IPReversePathFilter): X, 2: info, 3: warning}
+    - {strict: [vx0], dropped: X, 1: no offer 1, 2: offer 1}
+    - strict: [eth0, vx0]
+      dropped: 100
+      links.links: [{name: vx0, delta: {rx_packets: X, tx_packets: 0}}]
+      49: no offer 1
+      50: offer 1
+    - strict: [eth0, vx0]
+      dropped: 100
+      links.links: [{name: vx0, delta: {rx_packets: X, tx_packets: 0}}]
+      200: offer 1
+      201: no offer 1
 
 # silent-peers
 peer-silent:

@@ -3,6 +3,8 @@ facts:
   units: {}
   netns: {namespaces: {"7": {id: "7", label: shop}}}
   sysctl_net: {}
+  routes: {}
+  links: {}
   tcp_ext: {namespaces: {"7": {value: {IPReversePathFilter: 9}, delta: {IPReversePathFilter: 1}, rate: {IPReversePathFilter: 0.3}}}}
   rp_filter: {namespaces: {"7": {all: 0, interfaces: {eth0.7: 1, eth1: 0}, strict: [eth0.7]}}}
 expect:
@@ -11,4 +13,3 @@ expect:
     - id: rp-filter-drops
       severity: info
       summary: "shop: "
-      offers: [{action: sysctl.set, with: {netns: "7", key: net.ipv4.conf.all.rp_filter, value: "2"}}]

@@ -2,6 +2,8 @@ about: Routing was asymmetric for a while since the previous visit.
 facts:
   netns: {namespaces: {"1": {id: "1", label: host, host: true}}}
   sysctl_net: {}
+  routes: {}
+  links: {}
   rp_filter: {}
   tcp_ext:
     namespaces:

@@ -4,6 +4,8 @@ facts:
   units: {}
   netns: {namespaces: {"1": {id: "1", label: host, host: true}, "2": {id: "2", label: "router[77]"}}, nameless: ["2"]}
   sysctl_net: {}
+  routes: {}
+  links: {}
   rp_filter: {namespaces: {"1": {all: 1, strict: [eth0]}}}
   tcp_ext:
     namespaces:

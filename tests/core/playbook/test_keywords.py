@@ -24,7 +24,7 @@ def resolve(term: str) -> FindingSelector:
         ("expiry", "certificate-ends"),
         ("close_wait", "close-wait-leak"),
         ("conntrack-full", "conntrack-full"),
-        ("table full", "conntrack-full"),
+        ("cloned VM", "duplicate-mac"),
         ("tcp-*", "tcp-*"),
     ],
 )

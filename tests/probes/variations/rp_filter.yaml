@@ -10,4 +10,4 @@ larger-of-all-and-own-1:
 strict-under-loose-1:
   case: rp-filter/recordings/strict-under-loose
   facts:
-    - 'namespaces.4026532638.loose = ["a0", "b0"]'
+    - 'namespaces.4026532366.loose = ["a0", "b0"]'

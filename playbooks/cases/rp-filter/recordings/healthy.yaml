@@ -1,55 +1,127 @@
 host: director
-taken: '2026-01-01T00:00:00Z'
+taken: '2026-12-28T04:37:32Z'
 root: true
 root_reason: ''
 host_key: ''
 probes:
   tcp_ext:
   - text: |
-      4026532713 21 1
-      4026532638 1 6
+      4026532370 22
+      4026532307 1
 
       TcpExt: SyncookiesSent SyncookiesRecv SyncookiesFailed EmbryonicRsts PruneCalled RcvPruned OfoPruned OutOfWindowIcmps LockDroppedIcmps ArpFilter TW TWRecycled TWKilled PAWSActive PAWSEstab BeyondWindow TSEcrRejected PAWSOldAck PAWSTimewait DelayedACKs DelayedACKLocked DelayedACKLost ListenOverflows ListenDrops TCPHPHits TCPPureAcks TCPHPAcks TCPRenoRecovery TCPSackRecovery TCPSACKReneging TCPSACKReorder TCPRenoReorder TCPTSReorder TCPFullUndo TCPPartialUndo TCPDSACKUndo TCPLossUndo TCPLostRetransmit TCPRenoFailures TCPSackFailures TCPLossFailures TCPFastRetrans TCPSlowStartRetrans TCPTimeouts TCPLossProbes TCPLossProbeRecovery TCPRenoRecoveryFail TCPSackRecoveryFail TCPRcvCollapsed TCPBacklogCoalesce TCPDSACKOldSent TCPDSACKOfoSent TCPDSACKRecv TCPDSACKOfoRecv TCPAbortOnData TCPAbortOnClose TCPAbortOnMemory TCPAbortOnTimeout TCPAbortOnLinger TCPAbortFailed TCPMemoryPressures TCPMemoryPressuresChrono TCPSACKDiscard TCPDSACKIgnoredOld TCPDSACKIgnoredNoUndo TCPSpuriousRTOs TCPMD5NotFound TCPMD5Unexpected TCPMD5Failure TCPSackShifted TCPSackMerged TCPSackShiftFallback TCPBacklogDrop PFMemallocDrop TCPMinTTLDrop TCPDeferAcceptDrop IPReversePathFilter TCPTimeWaitOverflow TCPReqQFullDoCookies TCPReqQFullDrop TCPRetransFail TCPRcvCoalesce TCPOFOQueue TCPOFODrop TCPOFOMerge TCPChallengeACK TCPSYNChallenge TCPFastOpenActive TCPFastOpenActiveFail TCPFastOpenPassive TCPFastOpenPassiveFail TCPFastOpenListenOverflow TCPFastOpenCookieReqd TCPFastOpenBlackhole TCPSpuriousRtxHostQueues BusyPollRxPackets TCPAutoCorking TCPFromZeroWindowAdv TCPToZeroWindowAdv TCPWantZeroWindowAdv TCPSynRetrans TCPOrigDataSent TCPHystartTrainDetect TCPHystartTrainCwnd TCPHystartDelayDetect TCPHystartDelayCwnd TCPACKSkippedSynRecv TCPACKSkippedPAWS TCPACKSkippedSeq TCPACKSkippedFinWait2 TCPACKSkippedTimeWait TCPACKSkippedChallenge TCPWinProbe TCPKeepAlive TCPMTUPFail TCPMTUPSuccess TCPDelivered TCPDeliveredCE TCPAckCompressed TCPZeroWindowDrop TCPRcvQDrop TCPWqueueTooBig TCPFastOpenPassiveAltKey TcpTimeoutRehash TcpDuplicateDataRehash TCPDSACKRecvSegs TCPDSACKIgnoredDubious TCPMigrateReqSuccess TCPMigrateReqFailure TCPPLBRehash TCPAORequired TCPAOBad TCPAOKeyNotFound TCPAOGood TCPAODroppedIcmps
-      /proc/21/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/22/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
       IpExt: InNoRoutes InTruncatedPkts InMcastPkts OutMcastPkts InBcastPkts OutBcastPkts InOctets OutOctets InMcastOctets OutMcastOctets InBcastOctets OutBcastOctets InCsumErrors InNoECTPkts InECT1Pkts InECT0Pkts InCEPkts ReasmOverlaps
-      /proc/21/net/netstat:IpExt: 0 0 0 0 0 0 168 168 0 0 0 0 0 2 0 0 0 0
+      /proc/22/net/netstat:IpExt: 0 0 0 0 0 0 1680 1680 0 0 0 0 0 20 0 0 0 0
+      Ip: Forwarding DefaultTTL InReceives InHdrErrors InAddrErrors ForwDatagrams InUnknownProtos InDiscards InDelivers OutRequests OutDiscards OutNoRoutes ReasmTimeout ReasmReqds ReasmOKs ReasmFails FragOKs FragFails FragCreates OutTransmits
+      /proc/22/net/snmp:Ip: 2 64 20 0 0 0 0 0 20 20 0 0 0 0 0 0 0 0 0 20
+      Icmp: InMsgs InErrors InCsumErrors InDestUnreachs InTimeExcds InParmProbs InSrcQuenchs InRedirects InEchos InEchoReps InTimestamps InTimestampReps InAddrMasks InAddrMaskReps OutMsgs OutErrors OutRateLimitGlobal OutRateLimitHost OutDestUnreachs OutTimeExcds OutParmProbs OutSrcQuenchs OutRedirects OutEchos OutEchoReps OutTimestamps OutTimestampReps OutAddrMasks OutAddrMaskReps
+      /proc/22/net/snmp:Icmp: 20 0 0 0 0 0 0 0 0 20 0 0 0 0 20 0 0 0 0 0 0 0 0 20 0 0 0 0 0
       Tcp: RtoAlgorithm RtoMin RtoMax MaxConn ActiveOpens PassiveOpens AttemptFails EstabResets CurrEstab InSegs OutSegs RetransSegs InErrs OutRsts InCsumErrors
-      /proc/21/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
+      /proc/22/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
+      Udp: InDatagrams NoPorts InErrors OutDatagrams RcvbufErrors SndbufErrors InCsumErrors IgnoredMulti MemErrors
+      /proc/22/net/snmp:Udp: 0 0 0 0 0 0 0 0 0
+      Six: Ip6InReceives Ip6InTooBigErrors Ip6InNoRoutes Ip6InAddrErrors Ip6OutForwDatagrams Ip6OutRequests Ip6OutDiscards Ip6OutNoRoutes Ip6ReasmTimeout Ip6ReasmReqds Ip6ReasmFails Ip6FragFails Icmp6InDestUnreachs Icmp6InPktTooBigs Icmp6OutPktTooBigs Udp6InDatagrams Udp6NoPorts Udp6InErrors Udp6OutDatagrams Udp6RcvbufErrors Udp6SndbufErrors Udp6InCsumErrors Udp6MemErrors
+      /proc/22/net/snmp6:Six: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
       /proc/1/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
-      /proc/1/net/netstat:IpExt: 0 0 0 0 0 0 168 168 0 0 0 0 0 2 0 0 0 0
+      /proc/1/net/netstat:IpExt: 0 0 0 0 0 0 1680 1680 0 0 0 0 0 20 0 0 0 0
+      /proc/1/net/snmp:Ip: 2 64 20 0 0 0 0 0 20 20 0 0 0 0 0 0 0 0 0 20
+      /proc/1/net/snmp:Icmp: 20 0 0 0 0 0 0 0 20 0 0 0 0 0 20 0 0 0 0 0 0 0 0 0 20 0 0 0 0
       /proc/1/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
-    uptime: 14414.42
+      /proc/1/net/snmp:Udp: 0 0 0 0 0 0 0 0 0
+      /proc/1/net/snmp6:Six: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+    uptime: 841.37
   - text: |
-      4026532713 21 1
-      4026532638 1 6
+      4026532370 22
+      4026532307 1
 
-      TcpExt: SyncookiesSent SyncookiesRecv SyncookiesFailed EmbryonicRsts PruneCalled RcvPruned OfoPruned OutOfWindowIcmps LockDroppedIcmps ArpFilter TW TWRecycled TWKilled PAWSActive PAWSEstab BeyondWindow TSEcrRejected PAWSOldAck PAWSTimewait DelayedACKs DelayedACKLocked DelayedACKLost ListenOverflows ListenDrops TCPHPHits TCPPureAcks TCPHPAcks TCPRenoRecovery TCPSackRecovery TCPSACKReneging TCPSACKReorder TCPRenoReorder TCPTSReorder TCPFullUndo TCPPartialUndo TCPDSACKUndo TCPLossUndo TCPLostRetransmit TCPRenoFailures TCPSackFailures TCPLossFailures TCPFastRetrans TCPSlowStartRetrans TCPTimeouts TCPLossProbes TCPLossProbeRecovery TCPRenoRecoveryFail TCPSackRecoveryFail TCPRcvCollapsed TCPBacklogCoalesce TCPDSACKOldSent TCPDSACKOfoSent TCPDSACKRecv TCPDSACKOfoRecv TCPAbortOnData TCPAbortOnClose TCPAbortOnMemory TCPAbortOnTimeout TCPAbortOnLinger TCPAbortFailed TCPMemoryPressures TCPMemoryPressuresChrono TCPSACKDiscard TCPDSACKIgnoredOld TCPDSACKIgnoredNoUndo TCPSpuriousRTOs TCPMD5NotFound TCPMD5Unexpected TCPMD5Failure TCPSackShifted TCPSackMerged TCPSackShiftFallback TCPBacklogDrop PFMemallocDrop TCPMinTTLDrop TCPDeferAcceptDrop IPReversePathFilter TCPTimeWaitOverflow TCPReqQFullDoCookies TCPReqQFullDrop TCPRetransFail TCPRcvCoalesce TCPOFOQueue TCPOFODrop TCPOFOMerge TCPChallengeACK TCPSYNChallenge TCPFastOpenActive TCPFastOpenActiveFail TCPFastOpenPassive TCPFastOpenPassiveFail TCPFastOpenListenOverflow TCPFastOpenCookieReqd TCPFastOpenBlackhole TCPSpuriousRtxHostQueues BusyPollRxPackets TCPAutoCorking TCPFromZeroWindowAdv TCPToZeroWindowAdv TCPWantZeroWindowAdv TCPSynRetrans TCPOrigDataSent TCPHystartTrainDetect TCPHystartTrainCwnd TCPHystartDelayDetect TCPHystartDelayCwnd TCPACKSkippedSynRecv TCPACKSkippedPAWS TCPACKSkippedSeq TCPACKSkippedFinWait2 TCPACKSkippedTimeWait TCPACKSkippedChallenge TCPWinProbe TCPKeepAlive TCPMTUPFail TCPMTUPSuccess TCPDelivered TCPDeliveredCE TCPAckCompressed TCPZeroWindowDrop TCPRcvQDrop TCPWqueueTooBig TCPFastOpenPassiveAltKey TcpTimeoutRehash TcpDuplicateDataRehash TCPDSACKRecvSegs TCPDSACKIgnoredDubious TCPMigrateReqSuccess TCPMigrateReqFailure TCPPLBRehash TCPAORequired TCPAOBad TCPAOKeyNotFound TCPAOGood TCPAODroppedIcmps
-      /proc/21/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
-      IpExt: InNoRoutes InTruncatedPkts InMcastPkts OutMcastPkts InBcastPkts OutBcastPkts InOctets OutOctets InMcastOctets OutMcastOctets InBcastOctets OutBcastOctets InCsumErrors InNoECTPkts InECT1Pkts InECT0Pkts InCEPkts ReasmOverlaps
-      /proc/21/net/netstat:IpExt: 0 0 0 0 0 0 1008 1008 0 0 0 0 0 12 0 0 0 0
-      Tcp: RtoAlgorithm RtoMin RtoMax MaxConn ActiveOpens PassiveOpens AttemptFails EstabResets CurrEstab InSegs OutSegs RetransSegs InErrs OutRsts InCsumErrors
-      /proc/21/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
+      /proc/22/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/22/net/netstat:IpExt: 0 0 0 0 0 0 2436 2436 0 0 0 0 0 29 0 0 0 0
+      /proc/22/net/snmp:Ip: 2 64 29 0 0 0 0 0 29 29 0 0 0 0 0 0 0 0 0 29
+      /proc/22/net/snmp:Icmp: 29 0 0 0 0 0 0 0 0 29 0 0 0 0 29 0 0 0 0 0 0 0 0 29 0 0 0 0 0
+      /proc/22/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
+      /proc/22/net/snmp:Udp: 0 0 0 0 0 0 0 0 0
+      /proc/22/net/snmp6:Six: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
       /proc/1/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
-      /proc/1/net/netstat:IpExt: 0 0 0 0 0 0 1008 1008 0 0 0 0 0 12 0 0 0 0
+      /proc/1/net/netstat:IpExt: 0 0 0 0 0 0 2436 2436 0 0 0 0 0 29 0 0 0 0
+      /proc/1/net/snmp:Ip: 2 64 29 0 0 0 0 0 29 29 0 0 0 0 0 0 0 0 0 29
+      /proc/1/net/snmp:Icmp: 29 0 0 0 0 0 0 0 29 0 0 0 0 0 29 0 0 0 0 0 0 0 0 0 29 0 0 0 0
       /proc/1/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
-    uptime: 14417.42
-  units:
+      /proc/1/net/snmp:Udp: 0 0 0 0 0 0 0 0 0
+      /proc/1/net/snmp6:Six: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+    uptime: 844.35
+  links:
   - text: |
-      manager sysv
-      ---
-    uptime: 14414.46
-  netns:
-  - text: "total 2\nunread \n4026532713 21 1\n4026532638 1 6\n\n/proc/21/stat:21 (ping) S 1 0 0 0 -1 4194560 250 0 2 0 0 0 0 0 20 0 1 0 1441387 5083136 589 18446744073709551615 94756940595200 94756940637177 140724915667744 0 0 0 0 0 8198 1 0 0 17 0 0 0 0 0 0 94756940660128 94756940675392 94757654843392 140724915673753 140724915673789 140724915673789 140724915675114 0\n/proc/21/cgroup:9:name=systemd:/\n/proc/21/cgroup:8:pids:/\n/proc/21/cgroup:7:blkio:/\n/proc/21/cgroup:6:freezer:/\n/proc/21/cgroup:5:devices:/\n/proc/21/cgroup:4:memory:/process_api/6bad1778525b4f885b9f37a8397a0bec\n/proc/21/cgroup:3:cpuset:/\n/proc/21/cgroup:2:cpuacct:/\n/proc/21/cgroup:1:cpu:/\n/proc/21/cgroup:0::/\n/proc/21/mountinfo:289 288 0:4 net:[4026532713] /run/netns/peer rw master:3 - nsfs nsfs rw\n/proc/1/stat:1 (sh) S 0 0 0 0 -1 4194560 90 2399 0 0 0 0 2 0 20 0 1 0 1441380 2654208 386 18446744073709551615 94287965937664 94287966014393 140732113521216 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94287966043696 94287966048832 94288594694144 140732113529511 140732113529535 140732113529535 140732113530860 0\n/proc/1/cgroup:9:name=systemd:/\n/proc/1/cgroup:8:pids:/\n/proc/1/cgroup:7:blkio:/\n/proc/1/cgroup:6:freezer:/\n/proc/1/cgroup:5:devices:/\n/proc/1/cgroup:4:memory:/process_api/6bad1778525b4f885b9f37a8397a0bec\n/proc/1/cgroup:3:cpuset:/\n/proc/1/cgroup:2:cpuacct:/\n/proc/1/cgroup:1:cpu:/\n/proc/1/cgroup:0::/\n/proc/1/mountinfo:251 250 0:4 net:[4026532713] /run/netns/peer rw shared:3 - nsfs nsfs rw\n/proc/1/stat:1 (sh) S 0 0 0 0 -1 4194560 90 2399 0 0 0 0 2 0 20 0 1 0 1441380 2654208 386 18446744073709551615 94287965937664 94287966014393 140732113521216 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94287966043696 94287966048832 94288594694144 140732113529511 140732113529535 140732113529535 140732113530860 0\n/proc/self/mountinfo:251 250 0:4 net:[4026532713] /run/netns/peer rw shared:3 - nsfs nsfs rw\n\n\n"
-    uptime: 14414.47
+      /proc/net/dev:Inter-|   Receive                                                |  Transmit
+      /proc/net/dev: face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo colls carrier compressed
+      /proc/net/dev:    lo:       0       0    0    0    0     0          0         0        0       0    0    0    0     0       0          0
+      /proc/net/dev:    a0:    1946      21    0    0    0     0          0         0      182       3    0    0    0     0       0          0
+      /proc/net/dev:    b0:     182       3    0    0    0     0          0         0     1946      21    0    0    0     0       0          0
+      /sys/class/net/a0/uevent:INTERFACE=a0
+      /sys/class/net/a0/uevent:IFINDEX=2
+      /sys/class/net/a0/flags:0x1003
+      /sys/class/net/lo/uevent:INTERFACE=lo
+      /sys/class/net/lo/uevent:IFINDEX=1
+      /sys/class/net/lo/carrier_changes:0
+      /sys/class/net/b0/carrier_changes:2
+      /sys/class/net/lo/operstate:unknown
+      /sys/class/net/a0/carrier:1
+      /sys/class/net/lo/mtu:65536
+      /sys/class/net/b0/carrier:1
+      /sys/class/net/b0/uevent:INTERFACE=b0
+      /sys/class/net/b0/uevent:IFINDEX=3
+      /sys/class/net/a0/mtu:1500
+      /sys/class/net/lo/flags:0x9
+      /sys/class/net/lo/tx_queue_len:1000
+      /sys/class/net/b0/mtu:1500
+      /sys/class/net/a0/carrier_changes:2
+      /sys/class/net/lo/carrier:1
+      /sys/class/net/b0/flags:0x1003
+      /sys/class/net/b0/tx_queue_len:1000
+      /sys/class/net/a0/tx_queue_len:1000
+      /sys/class/net/a0/operstate:up
+      /sys/class/net/b0/operstate:up
+    uptime: 841.37
+  - text: |
+      /proc/net/dev:Inter-|   Receive                                                |  Transmit
+      /proc/net/dev: face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo colls carrier compressed
+      /proc/net/dev:    lo:       0       0    0    0    0     0          0         0        0       0    0    0    0     0       0          0
+      /proc/net/dev:    a0:    2828      30    0    0    0     0          0         0      182       3    0    0    0     0       0          0
+      /proc/net/dev:    b0:     182       3    0    0    0     0          0         0     2828      30    0    0    0     0       0          0
+      /sys/class/net/lo/carrier_changes:0
+      /sys/class/net/b0/carrier_changes:2
+      /sys/class/net/a0/carrier_changes:2
+    uptime: 844.35
+  container_engine:
+  - text: ''
+    uptime: 841.37
+  routes:
+  - text: |
+      4026532370 22
+      4026532307 1
+
+      /proc/22/net/route:a1
+      /proc/22/net/route:b1
+      /proc/22/net/route:Iface
+      /proc/1/net/route:b0 00000000 0271C90A 0003 0 00000000 0
+      /proc/1/net/route:a0
+      /proc/1/net/route:Iface
+    uptime: 841.37
   rp_filter:
   - text: |
-      in 4026532638
+      in 4026532307
       a0/rp_filter:0
-      all/rp_filter:0
-      b0/rp_filter:0
-      default/rp_filter:0
       lo/rp_filter:0
-    uptime: 14414.5
+      all/rp_filter:0
+      default/rp_filter:0
+      b0/rp_filter:0
+    uptime: 841.37
+  units:
+  - text: "way process 33 (sh) S 32 28 28 0 -1 4194368 86 61 0 0 0 0 0 0 39 19 1 0 84133 3301376 420 18446744073709551615 94531578601472 94531578678201 140731164507248 0 0 0 0 0 65536 1 0 0 17 1 0 0 0 0 0 94531578707504 94531578712640 94531990085632 140731164514748 140731164514751 140731164514751 140731164516332 0 \nway process 32 (sh) S 28 28 28 0 -1 4194368 112 0 0 0 0 0 0 0 20 0 1 0 84133 3031040 294 18446744073709551615 94531578601472 94531578678201 140731164507248 0 0 0 0 0 65536 1 0 0 17 0 0 0 0 0 0 94531578707504 94531578712640 94531990085632 140731164514748 140731164514751 140731164514751 140731164516332 0 \nway process 28 (sh) S 25 28 28 0 -1 4194304 156 128 0 0 0 0 0 0 20 0 1 0 84130 2818048 469 18446744073709551615 94531578601472 94531578678201 140731164507248 0 0 0 0 0 65536 1 0 0 17 1 0 0 0 0 0 94531578707504 94531578712640 94531990085632 140731164514748 140731164514751 140731164514751 140731164516332 0 \nway process 25 (netdiag) S 1 0 0 0 -1 4194304 26489 0 0 0 190 18 0 0 20 0 4 0 83583 371019776 30610 18446744073709551615 4321280 7148169 140720581321184 0 0 0 0 16781312 2 0 0 0 17 0 0 0 0 0 0 9723336 11027064 852910080 140720581323075 140720581323179 140720581323179 140720581324760 0 \nway process 1 (sh) S 0 0 0 0 -1 4194560 98 2666 0 0 0 0 2 2 20 0 1 0 83567 2654208 350 18446744073709551615 94440268029952 94440268106681 140736889246240 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94440268135984 94440268141120 94440986345472 140736889248175 140736889248202 140736889248202 140736889249772 0 \nway connection \nway netns 4026532307\nmanager sysv\n---\n"
+    uptime: 841.4
+  netns:
+  - text: "total 2 own 4026532307 \nunread \n4026532370 22 2\n4026532307 1 14\n\n/proc/22/stat:22 (sleep) S 1 0 0 0 -1 4194560 210 0 0 0 0 0 0 0 20 0 1 0 83582 2990080 393 18446744073709551615 94361372717056 94361372734985 140735086937904 0 0 0 0 6 0 1 0 0 17 1 0 0 0 0 0 94361372749072 94361372750336 94362029178880 140735086946750 140735086946759 140735086946759 140735086948329 0\n/proc/1/stat:1 (sh) S 0 0 0 0 -1 4194560 98 2666 0 0 0 0 2 2 20 0 1 0 83567 2654208 350 18446744073709551615 94440268029952 94440268106681 140736889246240 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94440268135984 94440268141120 94440986345472 140736889248175 140736889248202 140736889248202 140736889249772 0\n/proc/1/mountinfo:125 124 0:7 net:[4026532370] /run/netns/p rw shared:2 - nsfs nsfs rw\n/proc/22/mountinfo:211 210 0:7 net:[4026532370] /run/netns/p rw master:2 - nsfs nsfs rw\n/proc/1/stat:1 (sh) S 0 0 0 0 -1 4194560 98 2666 0 0 0 0 2 2 20 0 1 0 83567 2654208 350 18446744073709551615 94440268029952 94440268106681 140736889246240 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94440268135984 94440268141120 94440986345472 140736889248175 140736889248202 140736889248202 140736889249772 0\n/proc/self/mountinfo:125 124 0:7 net:[4026532370] /run/netns/p rw shared:2 - nsfs nsfs rw\n/proc/self/status:CapEff:\t000001fffeffffff\n\n\n"
+    uptime: 841.41
   sysctl_net:
-  - text: "in 4026532638\n/proc/sys/net/core/somaxconn:4096\n/proc/sys/net/core/rmem_max:4194304\n/proc/sys/net/core/wmem_max:4194304\n/proc/sys/net/ipv4/ip_local_port_range:32768\t60999\n/proc/sys/net/ipv4/tcp_abort_on_overflow:0\n/proc/sys/net/ipv4/tcp_fin_timeout:60\n/proc/sys/net/ipv4/tcp_keepalive_intvl:75\n/proc/sys/net/ipv4/tcp_keepalive_probes:9\n/proc/sys/net/ipv4/tcp_keepalive_time:7200\n/proc/sys/net/ipv4/tcp_max_syn_backlog:2048\n/proc/sys/net/ipv4/tcp_max_tw_buckets:131072\n/proc/sys/net/ipv4/tcp_rmem:4096\t131072\t33554432\n/proc/sys/net/ipv4/tcp_syncookies:1\n/proc/sys/net/ipv4/tcp_timestamps:1\n/proc/sys/net/ipv4/tcp_tw_reuse:2\n/proc/sys/net/ipv4/tcp_wmem:4096\t16384\t4194304\n/proc/sys/net/ipv4/conf/all/rp_filter:0\n/proc/sys/net/ipv4/conf/default/rp_filter:0\n/proc/sys/net/netfilter/nf_conntrack_count:0\n/proc/sys/net/netfilter/nf_conntrack_max:262144\n"
-    uptime: 14414.52
+  - text: "in 4026532307\n/proc/sys/net/core/somaxconn:4096\n/proc/sys/net/core/rmem_max:4194304\n/proc/sys/net/core/wmem_max:4194304\n/proc/sys/net/ipv4/ip_forward:0\n/proc/sys/net/ipv4/ip_local_port_range:32768\t60999\n/proc/sys/net/ipv4/tcp_abort_on_overflow:0\n/proc/sys/net/ipv4/tcp_fin_timeout:60\n/proc/sys/net/ipv4/tcp_keepalive_intvl:75\n/proc/sys/net/ipv4/tcp_keepalive_probes:9\n/proc/sys/net/ipv4/tcp_keepalive_time:7200\n/proc/sys/net/ipv4/tcp_max_syn_backlog:2048\n/proc/sys/net/ipv4/tcp_max_tw_buckets:131072\n/proc/sys/net/ipv4/tcp_mtu_probing:0\n/proc/sys/net/ipv4/tcp_rmem:4096\t131072\t33554432\n/proc/sys/net/ipv4/tcp_syncookies:1\n/proc/sys/net/ipv4/tcp_timestamps:1\n/proc/sys/net/ipv4/tcp_window_scaling:1\n/proc/sys/net/ipv4/tcp_tw_reuse:2\n/proc/sys/net/ipv4/tcp_wmem:4096\t16384\t4194304\n/proc/sys/net/ipv4/conf/all/rp_filter:0\n/proc/sys/net/ipv4/conf/default/rp_filter:0\n/proc/sys/net/ipv6/conf/all/forwarding:0\n/proc/sys/net/netfilter/nf_conntrack_buckets:262144\n/proc/sys/net/netfilter/nf_conntrack_count:0\n/proc/sys/net/netfilter/nf_conntrack_max:262144\n/proc/sys/net/netfilter/nf_conntrack_tcp_be_liberal:0\n"
+    uptime: 844.35

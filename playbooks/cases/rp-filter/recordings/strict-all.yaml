@@ -1,55 +1,127 @@
 host: director
-taken: '2026-01-01T00:00:00Z'
+taken: '2026-12-28T04:37:32Z'
 root: true
 root_reason: ''
 host_key: ''
 probes:
   tcp_ext:
   - text: |
-      4026532713 216 1
-      4026532638 1 6
+      4026532241 1
+      4026532434 23
 
       TcpExt: SyncookiesSent SyncookiesRecv SyncookiesFailed EmbryonicRsts PruneCalled RcvPruned OfoPruned OutOfWindowIcmps LockDroppedIcmps ArpFilter TW TWRecycled TWKilled PAWSActive PAWSEstab BeyondWindow TSEcrRejected PAWSOldAck PAWSTimewait DelayedACKs DelayedACKLocked DelayedACKLost ListenOverflows ListenDrops TCPHPHits TCPPureAcks TCPHPAcks TCPRenoRecovery TCPSackRecovery TCPSACKReneging TCPSACKReorder TCPRenoReorder TCPTSReorder TCPFullUndo TCPPartialUndo TCPDSACKUndo TCPLossUndo TCPLostRetransmit TCPRenoFailures TCPSackFailures TCPLossFailures TCPFastRetrans TCPSlowStartRetrans TCPTimeouts TCPLossProbes TCPLossProbeRecovery TCPRenoRecoveryFail TCPSackRecoveryFail TCPRcvCollapsed TCPBacklogCoalesce TCPDSACKOldSent TCPDSACKOfoSent TCPDSACKRecv TCPDSACKOfoRecv TCPAbortOnData TCPAbortOnClose TCPAbortOnMemory TCPAbortOnTimeout TCPAbortOnLinger TCPAbortFailed TCPMemoryPressures TCPMemoryPressuresChrono TCPSACKDiscard TCPDSACKIgnoredOld TCPDSACKIgnoredNoUndo TCPSpuriousRTOs TCPMD5NotFound TCPMD5Unexpected TCPMD5Failure TCPSackShifted TCPSackMerged TCPSackShiftFallback TCPBacklogDrop PFMemallocDrop TCPMinTTLDrop TCPDeferAcceptDrop IPReversePathFilter TCPTimeWaitOverflow TCPReqQFullDoCookies TCPReqQFullDrop TCPRetransFail TCPRcvCoalesce TCPOFOQueue TCPOFODrop TCPOFOMerge TCPChallengeACK TCPSYNChallenge TCPFastOpenActive TCPFastOpenActiveFail TCPFastOpenPassive TCPFastOpenPassiveFail TCPFastOpenListenOverflow TCPFastOpenCookieReqd TCPFastOpenBlackhole TCPSpuriousRtxHostQueues BusyPollRxPackets TCPAutoCorking TCPFromZeroWindowAdv TCPToZeroWindowAdv TCPWantZeroWindowAdv TCPSynRetrans TCPOrigDataSent TCPHystartTrainDetect TCPHystartTrainCwnd TCPHystartDelayDetect TCPHystartDelayCwnd TCPACKSkippedSynRecv TCPACKSkippedPAWS TCPACKSkippedSeq TCPACKSkippedFinWait2 TCPACKSkippedTimeWait TCPACKSkippedChallenge TCPWinProbe TCPKeepAlive TCPMTUPFail TCPMTUPSuccess TCPDelivered TCPDeliveredCE TCPAckCompressed TCPZeroWindowDrop TCPRcvQDrop TCPWqueueTooBig TCPFastOpenPassiveAltKey TcpTimeoutRehash TcpDuplicateDataRehash TCPDSACKRecvSegs TCPDSACKIgnoredDubious TCPMigrateReqSuccess TCPMigrateReqFailure TCPPLBRehash TCPAORequired TCPAOBad TCPAOKeyNotFound TCPAOGood TCPAODroppedIcmps
-      /proc/216/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/1/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 19 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
       IpExt: InNoRoutes InTruncatedPkts InMcastPkts OutMcastPkts InBcastPkts OutBcastPkts InOctets OutOctets InMcastOctets OutMcastOctets InBcastOctets OutBcastOctets InCsumErrors InNoECTPkts InECT1Pkts InECT0Pkts InCEPkts ReasmOverlaps
-      /proc/216/net/netstat:IpExt: 0 0 0 0 0 0 2016 3192 0 0 0 0 0 24 0 0 0 0
+      /proc/1/net/netstat:IpExt: 0 0 0 0 0 0 1764 168 0 0 0 0 0 21 0 0 0 0
+      Ip: Forwarding DefaultTTL InReceives InHdrErrors InAddrErrors ForwDatagrams InUnknownProtos InDiscards InDelivers OutRequests OutDiscards OutNoRoutes ReasmTimeout ReasmReqds ReasmOKs ReasmFails FragOKs FragFails FragCreates OutTransmits
+      /proc/1/net/snmp:Ip: 2 64 21 0 0 0 0 0 2 2 0 0 0 0 0 0 0 0 0 2
+      Icmp: InMsgs InErrors InCsumErrors InDestUnreachs InTimeExcds InParmProbs InSrcQuenchs InRedirects InEchos InEchoReps InTimestamps InTimestampReps InAddrMasks InAddrMaskReps OutMsgs OutErrors OutRateLimitGlobal OutRateLimitHost OutDestUnreachs OutTimeExcds OutParmProbs OutSrcQuenchs OutRedirects OutEchos OutEchoReps OutTimestamps OutTimestampReps OutAddrMasks OutAddrMaskReps
+      /proc/1/net/snmp:Icmp: 2 0 0 0 0 0 0 0 2 0 0 0 0 0 2 0 0 0 0 0 0 0 0 0 2 0 0 0 0
       Tcp: RtoAlgorithm RtoMin RtoMax MaxConn ActiveOpens PassiveOpens AttemptFails EstabResets CurrEstab InSegs OutSegs RetransSegs InErrs OutRsts InCsumErrors
-      /proc/216/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
-      /proc/1/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 14 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
-      /proc/1/net/netstat:IpExt: 0 0 0 0 0 0 3192 2016 0 0 0 0 0 38 0 0 0 0
       /proc/1/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
-    uptime: 14425.05
+      Udp: InDatagrams NoPorts InErrors OutDatagrams RcvbufErrors SndbufErrors InCsumErrors IgnoredMulti MemErrors
+      /proc/1/net/snmp:Udp: 0 0 0 0 0 0 0 0 0
+      Six: Ip6InReceives Ip6InTooBigErrors Ip6InNoRoutes Ip6InAddrErrors Ip6OutForwDatagrams Ip6OutRequests Ip6OutDiscards Ip6OutNoRoutes Ip6ReasmTimeout Ip6ReasmReqds Ip6ReasmFails Ip6FragFails Icmp6InDestUnreachs Icmp6InPktTooBigs Icmp6OutPktTooBigs Udp6InDatagrams Udp6NoPorts Udp6InErrors Udp6OutDatagrams Udp6RcvbufErrors Udp6SndbufErrors Udp6InCsumErrors Udp6MemErrors
+      /proc/1/net/snmp6:Six: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/23/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/23/net/netstat:IpExt: 0 0 0 0 0 0 168 1764 0 0 0 0 0 2 0 0 0 0
+      /proc/23/net/snmp:Ip: 2 64 2 0 0 0 0 0 2 21 0 0 0 0 0 0 0 0 0 21
+      /proc/23/net/snmp:Icmp: 2 0 0 0 0 0 0 0 0 2 0 0 0 0 21 0 0 0 0 0 0 0 0 21 0 0 0 0 0
+      /proc/23/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
+      /proc/23/net/snmp:Udp: 0 0 0 0 0 0 0 0 0
+      /proc/23/net/snmp6:Six: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+    uptime: 841.71
   - text: |
-      4026532713 216 1
-      4026532638 1 6
+      4026532241 1
+      4026532434 23
 
-      TcpExt: SyncookiesSent SyncookiesRecv SyncookiesFailed EmbryonicRsts PruneCalled RcvPruned OfoPruned OutOfWindowIcmps LockDroppedIcmps ArpFilter TW TWRecycled TWKilled PAWSActive PAWSEstab BeyondWindow TSEcrRejected PAWSOldAck PAWSTimewait DelayedACKs DelayedACKLocked DelayedACKLost ListenOverflows ListenDrops TCPHPHits TCPPureAcks TCPHPAcks TCPRenoRecovery TCPSackRecovery TCPSACKReneging TCPSACKReorder TCPRenoReorder TCPTSReorder TCPFullUndo TCPPartialUndo TCPDSACKUndo TCPLossUndo TCPLostRetransmit TCPRenoFailures TCPSackFailures TCPLossFailures TCPFastRetrans TCPSlowStartRetrans TCPTimeouts TCPLossProbes TCPLossProbeRecovery TCPRenoRecoveryFail TCPSackRecoveryFail TCPRcvCollapsed TCPBacklogCoalesce TCPDSACKOldSent TCPDSACKOfoSent TCPDSACKRecv TCPDSACKOfoRecv TCPAbortOnData TCPAbortOnClose TCPAbortOnMemory TCPAbortOnTimeout TCPAbortOnLinger TCPAbortFailed TCPMemoryPressures TCPMemoryPressuresChrono TCPSACKDiscard TCPDSACKIgnoredOld TCPDSACKIgnoredNoUndo TCPSpuriousRTOs TCPMD5NotFound TCPMD5Unexpected TCPMD5Failure TCPSackShifted TCPSackMerged TCPSackShiftFallback TCPBacklogDrop PFMemallocDrop TCPMinTTLDrop TCPDeferAcceptDrop IPReversePathFilter TCPTimeWaitOverflow TCPReqQFullDoCookies TCPReqQFullDrop TCPRetransFail TCPRcvCoalesce TCPOFOQueue TCPOFODrop TCPOFOMerge TCPChallengeACK TCPSYNChallenge TCPFastOpenActive TCPFastOpenActiveFail TCPFastOpenPassive TCPFastOpenPassiveFail TCPFastOpenListenOverflow TCPFastOpenCookieReqd TCPFastOpenBlackhole TCPSpuriousRtxHostQueues BusyPollRxPackets TCPAutoCorking TCPFromZeroWindowAdv TCPToZeroWindowAdv TCPWantZeroWindowAdv TCPSynRetrans TCPOrigDataSent TCPHystartTrainDetect TCPHystartTrainCwnd TCPHystartDelayDetect TCPHystartDelayCwnd TCPACKSkippedSynRecv TCPACKSkippedPAWS TCPACKSkippedSeq TCPACKSkippedFinWait2 TCPACKSkippedTimeWait TCPACKSkippedChallenge TCPWinProbe TCPKeepAlive TCPMTUPFail TCPMTUPSuccess TCPDelivered TCPDeliveredCE TCPAckCompressed TCPZeroWindowDrop TCPRcvQDrop TCPWqueueTooBig TCPFastOpenPassiveAltKey TcpTimeoutRehash TcpDuplicateDataRehash TCPDSACKRecvSegs TCPDSACKIgnoredDubious TCPMigrateReqSuccess TCPMigrateReqFailure TCPPLBRehash TCPAORequired TCPAOBad TCPAOKeyNotFound TCPAOGood TCPAODroppedIcmps
-      /proc/216/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
-      IpExt: InNoRoutes InTruncatedPkts InMcastPkts OutMcastPkts InBcastPkts OutBcastPkts InOctets OutOctets InMcastOctets OutMcastOctets InBcastOctets OutBcastOctets InCsumErrors InNoECTPkts InECT1Pkts InECT0Pkts InCEPkts ReasmOverlaps
-      /proc/216/net/netstat:IpExt: 0 0 0 0 0 0 2016 4032 0 0 0 0 0 24 0 0 0 0
-      Tcp: RtoAlgorithm RtoMin RtoMax MaxConn ActiveOpens PassiveOpens AttemptFails EstabResets CurrEstab InSegs OutSegs RetransSegs InErrs OutRsts InCsumErrors
-      /proc/216/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
-      /proc/1/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 24 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
-      /proc/1/net/netstat:IpExt: 0 0 0 0 0 0 4032 2016 0 0 0 0 0 48 0 0 0 0
+      /proc/1/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 28 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/1/net/netstat:IpExt: 0 0 0 0 0 0 2520 168 0 0 0 0 0 30 0 0 0 0
+      /proc/1/net/snmp:Ip: 2 64 30 0 0 0 0 0 2 2 0 0 0 0 0 0 0 0 0 2
+      /proc/1/net/snmp:Icmp: 2 0 0 0 0 0 0 0 2 0 0 0 0 0 2 0 0 0 0 0 0 0 0 0 2 0 0 0 0
       /proc/1/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
-    uptime: 14428.05
-  units:
+      /proc/1/net/snmp:Udp: 0 0 0 0 0 0 0 0 0
+      /proc/1/net/snmp6:Six: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/23/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/23/net/netstat:IpExt: 0 0 0 0 0 0 168 2520 0 0 0 0 0 2 0 0 0 0
+      /proc/23/net/snmp:Ip: 2 64 2 0 0 0 0 0 2 30 0 0 0 0 0 0 0 0 0 30
+      /proc/23/net/snmp:Icmp: 2 0 0 0 0 0 0 0 0 2 0 0 0 0 30 0 0 0 0 0 0 0 0 30 0 0 0 0 0
+      /proc/23/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
+      /proc/23/net/snmp:Udp: 0 0 0 0 0 0 0 0 0
+      /proc/23/net/snmp6:Six: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+    uptime: 844.7
+  links:
   - text: |
-      manager sysv
-      ---
-    uptime: 14425.05
-  netns:
-  - text: "total 2\nunread \n4026532713 216 1\n4026532638 1 6\n\n/proc/216/stat:216 (ping) S 1 0 0 0 -1 4194560 252 0 0 0 0 0 0 0 20 0 1 0 1442452 5083136 600 18446744073709551615 94221265821696 94221265863673 140723879385344 0 0 0 0 0 8198 1 0 0 17 1 0 0 0 0 0 94221265886624 94221265901888 94221823660032 140723879393945 140723879393981 140723879393981 140723879395306 0\n/proc/216/cgroup:9:name=systemd:/\n/proc/216/cgroup:8:pids:/\n/proc/216/cgroup:7:blkio:/\n/proc/216/cgroup:6:freezer:/\n/proc/216/cgroup:5:devices:/\n/proc/216/cgroup:4:memory:/process_api/6bad1778525b4f885b9f37a8397a0bec\n/proc/216/cgroup:3:cpuset:/\n/proc/216/cgroup:2:cpuacct:/\n/proc/216/cgroup:1:cpu:/\n/proc/216/cgroup:0::/\n/proc/216/mountinfo:392 391 0:4 net:[4026532713] /run/netns/peer rw master:3 - nsfs nsfs rw\n/proc/1/stat:1 (sh) S 0 0 0 0 -1 4194560 119 16603 0 3 0 0 15 2 20 0 1 0 1441380 2654208 386 18446744073709551615 94287965937664 94287966014393 140732113521216 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94287966043696 94287966048832 94288594694144 140732113529511 140732113529535 140732113529535 140732113530860 0\n/proc/1/cgroup:9:name=systemd:/\n/proc/1/cgroup:8:pids:/\n/proc/1/cgroup:7:blkio:/\n/proc/1/cgroup:6:freezer:/\n/proc/1/cgroup:5:devices:/\n/proc/1/cgroup:4:memory:/process_api/6bad1778525b4f885b9f37a8397a0bec\n/proc/1/cgroup:3:cpuset:/\n/proc/1/cgroup:2:cpuacct:/\n/proc/1/cgroup:1:cpu:/\n/proc/1/cgroup:0::/\n/proc/1/mountinfo:251 250 0:4 net:[4026532713] /run/netns/peer rw shared:3 - nsfs nsfs rw\n/proc/1/stat:1 (sh) S 0 0 0 0 -1 4194560 119 16603 0 3 0 0 15 2 20 0 1 0 1441380 2654208 386 18446744073709551615 94287965937664 94287966014393 140732113521216 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94287966043696 94287966048832 94288594694144 140732113529511 140732113529535 140732113529535 140732113530860 0\n/proc/self/mountinfo:251 250 0:4 net:[4026532713] /run/netns/peer rw shared:3 - nsfs nsfs rw\n\n\n"
-    uptime: 14425.06
+      /proc/net/dev:Inter-|   Receive                                                |  Transmit
+      /proc/net/dev: face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo colls carrier compressed
+      /proc/net/dev:    lo:       0       0    0    0    0     0          0         0        0       0    0    0    0     0       0          0
+      /proc/net/dev:    a0:    2044      22    0    0    0     0          0         0      182       3    0    0    0     0       0          0
+      /proc/net/dev:    b0:     182       3    0    0    0     0          0         0      182       3    0    0    0     0       0          0
+      /sys/class/net/a0/uevent:INTERFACE=a0
+      /sys/class/net/a0/uevent:IFINDEX=2
+      /sys/class/net/a0/flags:0x1003
+      /sys/class/net/lo/uevent:INTERFACE=lo
+      /sys/class/net/lo/uevent:IFINDEX=1
+      /sys/class/net/lo/carrier_changes:0
+      /sys/class/net/b0/carrier_changes:2
+      /sys/class/net/lo/operstate:unknown
+      /sys/class/net/a0/carrier:1
+      /sys/class/net/lo/mtu:65536
+      /sys/class/net/b0/carrier:1
+      /sys/class/net/b0/uevent:INTERFACE=b0
+      /sys/class/net/b0/uevent:IFINDEX=3
+      /sys/class/net/a0/mtu:1500
+      /sys/class/net/lo/flags:0x9
+      /sys/class/net/lo/tx_queue_len:1000
+      /sys/class/net/b0/mtu:1500
+      /sys/class/net/a0/carrier_changes:2
+      /sys/class/net/lo/carrier:1
+      /sys/class/net/b0/flags:0x1003
+      /sys/class/net/b0/tx_queue_len:1000
+      /sys/class/net/a0/tx_queue_len:1000
+      /sys/class/net/a0/operstate:up
+      /sys/class/net/b0/operstate:up
+    uptime: 841.71
+  - text: |
+      /proc/net/dev:Inter-|   Receive                                                |  Transmit
+      /proc/net/dev: face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo colls carrier compressed
+      /proc/net/dev:    lo:       0       0    0    0    0     0          0         0        0       0    0    0    0     0       0          0
+      /proc/net/dev:    a0:    2926      31    0    0    0     0          0         0      182       3    0    0    0     0       0          0
+      /proc/net/dev:    b0:     182       3    0    0    0     0          0         0      182       3    0    0    0     0       0          0
+      /sys/class/net/lo/carrier_changes:0
+      /sys/class/net/b0/carrier_changes:2
+      /sys/class/net/a0/carrier_changes:2
+    uptime: 844.7
+  container_engine:
+  - text: ''
+    uptime: 841.71
+  routes:
+  - text: |
+      4026532241 1
+      4026532434 23
+
+      /proc/1/net/route:b0 00000000 029FB80A 0003 0 00000000 0
+      /proc/1/net/route:a0
+      /proc/1/net/route:Iface
+      /proc/23/net/route:a1
+      /proc/23/net/route:b1
+      /proc/23/net/route:Iface
+    uptime: 841.71
   rp_filter:
   - text: |
-      in 4026532638
+      in 4026532241
       a0/rp_filter:0
-      all/rp_filter:1
-      b0/rp_filter:0
-      default/rp_filter:0
       lo/rp_filter:0
-    uptime: 14425.09
+      all/rp_filter:1
+      default/rp_filter:0
+      b0/rp_filter:0
+    uptime: 841.71
+  units:
+  - text: "way process 34 (sh) S 33 29 29 0 -1 4194368 85 59 0 0 0 0 0 0 39 19 1 0 84168 3301376 367 18446744073709551615 94501436985344 94501437062073 140730484132464 0 0 0 0 0 65536 1 0 0 17 0 0 0 0 0 0 94501437091376 94501437096512 94501689561088 140730484136380 140730484136383 140730484136383 140730484137964 0 \nway process 33 (sh) S 29 29 29 0 -1 4194368 109 0 0 0 0 0 0 0 20 0 1 0 84168 3031040 228 18446744073709551615 94501436985344 94501437062073 140730484132464 0 0 0 0 0 65536 1 0 0 17 1 0 0 0 0 0 94501437091376 94501437096512 94501689561088 140730484136380 140730484136383 140730484136383 140730484137964 0 \nway process 29 (sh) S 26 29 29 0 -1 4194304 155 124 0 0 0 0 0 0 20 0 1 0 84165 2818048 397 18446744073709551615 94501436985344 94501437062073 140730484132464 0 0 0 0 0 65536 1 0 0 17 0 0 0 0 0 0 94501437091376 94501437096512 94501689561088 140730484136380 140730484136383 140730484136383 140730484137964 0 \nway process 26 (netdiag) R 1 0 0 0 -1 4194304 26489 0 0 0 197 19 0 0 20 0 4 0 83580 371015680 30582 18446744073709551615 4321280 7148169 140725129345632 0 0 0 0 16781312 2 0 0 0 17 0 0 0 0 0 0 9723336 11027064 705912832 140725129349443 140725129349547 140725129349547 140725129351128 0 \nway process 1 (sh) S 0 0 0 0 -1 4194560 97 2741 0 0 0 0 3 1 20 0 1 0 83567 2654208 401 18446744073709551615 94671359315968 94671359392697 140733882808080 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94671359422000 94671359427136 94672309297152 140733882812839 140733882812874 140733882812874 140733882814444 0 \nway connection \nway netns 4026532241\nmanager sysv\n---\n"
+    uptime: 841.73
+  netns:
+  - text: "total 2 own 4026532241 \nunread \n4026532241 1 14\n4026532434 23 2\n\n/proc/1/stat:1 (sh) S 0 0 0 0 -1 4194560 97 2741 0 0 0 0 3 1 20 0 1 0 83567 2654208 401 18446744073709551615 94671359315968 94671359392697 140733882808080 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94671359422000 94671359427136 94672309297152 140733882812839 140733882812874 140733882812874 140733882814444 0\n/proc/1/mountinfo:155 154 0:7 net:[4026532434] /run/netns/p rw shared:4 - nsfs nsfs rw\n/proc/23/stat:23 (sleep) S 1 0 0 0 -1 4194560 211 0 0 0 0 0 0 0 20 0 1 0 83578 2990080 392 18446744073709551615 94192651730944 94192651748873 140724028879232 0 0 0 0 6 0 1 0 0 17 0 0 0 0 0 0 94192651762960 94192651764224 94193161203712 140724028885438 140724028885447 140724028885447 140724028887017 0\n/proc/23/mountinfo:238 237 0:7 net:[4026532434] /run/netns/p rw master:4 - nsfs nsfs rw\n/proc/1/stat:1 (sh) S 0 0 0 0 -1 4194560 97 2741 0 0 0 0 3 1 20 0 1 0 83567 2654208 401 18446744073709551615 94671359315968 94671359392697 140733882808080 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94671359422000 94671359427136 94672309297152 140733882812839 140733882812874 140733882812874 140733882814444 0\n/proc/self/mountinfo:155 154 0:7 net:[4026532434] /run/netns/p rw shared:4 - nsfs nsfs rw\n/proc/self/status:CapEff:\t000001fffeffffff\n\n\n"
+    uptime: 841.75
   sysctl_net:
-  - text: "in 4026532638\n/proc/sys/net/core/somaxconn:4096\n/proc/sys/net/core/rmem_max:4194304\n/proc/sys/net/core/wmem_max:4194304\n/proc/sys/net/ipv4/ip_local_port_range:32768\t60999\n/proc/sys/net/ipv4/tcp_abort_on_overflow:0\n/proc/sys/net/ipv4/tcp_fin_timeout:60\n/proc/sys/net/ipv4/tcp_keepalive_intvl:75\n/proc/sys/net/ipv4/tcp_keepalive_probes:9\n/proc/sys/net/ipv4/tcp_keepalive_time:7200\n/proc/sys/net/ipv4/tcp_max_syn_backlog:2048\n/proc/sys/net/ipv4/tcp_max_tw_buckets:131072\n/proc/sys/net/ipv4/tcp_rmem:4096\t131072\t33554432\n/proc/sys/net/ipv4/tcp_syncookies:1\n/proc/sys/net/ipv4/tcp_timestamps:1\n/proc/sys/net/ipv4/tcp_tw_reuse:2\n/proc/sys/net/ipv4/tcp_wmem:4096\t16384\t4194304\n/proc/sys/net/ipv4/conf/all/rp_filter:1\n/proc/sys/net/ipv4/conf/default/rp_filter:0\n/proc/sys/net/netfilter/nf_conntrack_count:0\n/proc/sys/net/netfilter/nf_conntrack_max:262144\n"
-    uptime: 14425.14
+  - text: "in 4026532241\n/proc/sys/net/core/somaxconn:4096\n/proc/sys/net/core/rmem_max:4194304\n/proc/sys/net/core/wmem_max:4194304\n/proc/sys/net/ipv4/ip_forward:0\n/proc/sys/net/ipv4/ip_local_port_range:32768\t60999\n/proc/sys/net/ipv4/tcp_abort_on_overflow:0\n/proc/sys/net/ipv4/tcp_fin_timeout:60\n/proc/sys/net/ipv4/tcp_keepalive_intvl:75\n/proc/sys/net/ipv4/tcp_keepalive_probes:9\n/proc/sys/net/ipv4/tcp_keepalive_time:7200\n/proc/sys/net/ipv4/tcp_max_syn_backlog:2048\n/proc/sys/net/ipv4/tcp_max_tw_buckets:131072\n/proc/sys/net/ipv4/tcp_mtu_probing:0\n/proc/sys/net/ipv4/tcp_rmem:4096\t131072\t33554432\n/proc/sys/net/ipv4/tcp_syncookies:1\n/proc/sys/net/ipv4/tcp_timestamps:1\n/proc/sys/net/ipv4/tcp_window_scaling:1\n/proc/sys/net/ipv4/tcp_tw_reuse:2\n/proc/sys/net/ipv4/tcp_wmem:4096\t16384\t4194304\n/proc/sys/net/ipv4/conf/all/rp_filter:1\n/proc/sys/net/ipv4/conf/default/rp_filter:0\n/proc/sys/net/ipv6/conf/all/forwarding:0\n/proc/sys/net/netfilter/nf_conntrack_buckets:262144\n/proc/sys/net/netfilter/nf_conntrack_count:0\n/proc/sys/net/netfilter/nf_conntrack_max:262144\n/proc/sys/net/netfilter/nf_conntrack_tcp_be_liberal:0\n"
+    uptime: 844.7

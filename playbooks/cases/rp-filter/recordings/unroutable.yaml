@@ -1,55 +1,127 @@
 host: director
-taken: '2026-01-01T00:00:00Z'
+taken: '2026-12-28T04:37:44Z'
 root: true
 root_reason: ''
 host_key: ''
 probes:
   tcp_ext:
   - text: |
-      4026532713 345 1
-      4026532638 1 6
+      4026532244 1
+      4026532435 22
 
       TcpExt: SyncookiesSent SyncookiesRecv SyncookiesFailed EmbryonicRsts PruneCalled RcvPruned OfoPruned OutOfWindowIcmps LockDroppedIcmps ArpFilter TW TWRecycled TWKilled PAWSActive PAWSEstab BeyondWindow TSEcrRejected PAWSOldAck PAWSTimewait DelayedACKs DelayedACKLocked DelayedACKLost ListenOverflows ListenDrops TCPHPHits TCPPureAcks TCPHPAcks TCPRenoRecovery TCPSackRecovery TCPSACKReneging TCPSACKReorder TCPRenoReorder TCPTSReorder TCPFullUndo TCPPartialUndo TCPDSACKUndo TCPLossUndo TCPLostRetransmit TCPRenoFailures TCPSackFailures TCPLossFailures TCPFastRetrans TCPSlowStartRetrans TCPTimeouts TCPLossProbes TCPLossProbeRecovery TCPRenoRecoveryFail TCPSackRecoveryFail TCPRcvCollapsed TCPBacklogCoalesce TCPDSACKOldSent TCPDSACKOfoSent TCPDSACKRecv TCPDSACKOfoRecv TCPAbortOnData TCPAbortOnClose TCPAbortOnMemory TCPAbortOnTimeout TCPAbortOnLinger TCPAbortFailed TCPMemoryPressures TCPMemoryPressuresChrono TCPSACKDiscard TCPDSACKIgnoredOld TCPDSACKIgnoredNoUndo TCPSpuriousRTOs TCPMD5NotFound TCPMD5Unexpected TCPMD5Failure TCPSackShifted TCPSackMerged TCPSackShiftFallback TCPBacklogDrop PFMemallocDrop TCPMinTTLDrop TCPDeferAcceptDrop IPReversePathFilter TCPTimeWaitOverflow TCPReqQFullDoCookies TCPReqQFullDrop TCPRetransFail TCPRcvCoalesce TCPOFOQueue TCPOFODrop TCPOFOMerge TCPChallengeACK TCPSYNChallenge TCPFastOpenActive TCPFastOpenActiveFail TCPFastOpenPassive TCPFastOpenPassiveFail TCPFastOpenListenOverflow TCPFastOpenCookieReqd TCPFastOpenBlackhole TCPSpuriousRtxHostQueues BusyPollRxPackets TCPAutoCorking TCPFromZeroWindowAdv TCPToZeroWindowAdv TCPWantZeroWindowAdv TCPSynRetrans TCPOrigDataSent TCPHystartTrainDetect TCPHystartTrainCwnd TCPHystartDelayDetect TCPHystartDelayCwnd TCPACKSkippedSynRecv TCPACKSkippedPAWS TCPACKSkippedSeq TCPACKSkippedFinWait2 TCPACKSkippedTimeWait TCPACKSkippedChallenge TCPWinProbe TCPKeepAlive TCPMTUPFail TCPMTUPSuccess TCPDelivered TCPDeliveredCE TCPAckCompressed TCPZeroWindowDrop TCPRcvQDrop TCPWqueueTooBig TCPFastOpenPassiveAltKey TcpTimeoutRehash TcpDuplicateDataRehash TCPDSACKRecvSegs TCPDSACKIgnoredDubious TCPMigrateReqSuccess TCPMigrateReqFailure TCPPLBRehash TCPAORequired TCPAOBad TCPAOKeyNotFound TCPAOGood TCPAODroppedIcmps
-      /proc/345/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/1/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 22 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
       IpExt: InNoRoutes InTruncatedPkts InMcastPkts OutMcastPkts InBcastPkts OutBcastPkts InOctets OutOctets InMcastOctets OutMcastOctets InBcastOctets OutBcastOctets InCsumErrors InNoECTPkts InECT1Pkts InECT0Pkts InCEPkts ReasmOverlaps
-      /proc/345/net/netstat:IpExt: 0 0 0 0 0 0 2016 4200 0 0 0 0 0 24 0 0 0 0
+      /proc/1/net/netstat:IpExt: 0 0 0 0 0 0 2016 168 0 0 0 0 0 24 0 0 0 0
+      Ip: Forwarding DefaultTTL InReceives InHdrErrors InAddrErrors ForwDatagrams InUnknownProtos InDiscards InDelivers OutRequests OutDiscards OutNoRoutes ReasmTimeout ReasmReqds ReasmOKs ReasmFails FragOKs FragFails FragCreates OutTransmits
+      /proc/1/net/snmp:Ip: 2 64 24 0 0 0 0 0 2 2 0 0 0 0 0 0 0 0 0 2
+      Icmp: InMsgs InErrors InCsumErrors InDestUnreachs InTimeExcds InParmProbs InSrcQuenchs InRedirects InEchos InEchoReps InTimestamps InTimestampReps InAddrMasks InAddrMaskReps OutMsgs OutErrors OutRateLimitGlobal OutRateLimitHost OutDestUnreachs OutTimeExcds OutParmProbs OutSrcQuenchs OutRedirects OutEchos OutEchoReps OutTimestamps OutTimestampReps OutAddrMasks OutAddrMaskReps
+      /proc/1/net/snmp:Icmp: 2 0 0 0 0 0 0 0 2 0 0 0 0 0 2 0 0 0 0 0 0 0 0 0 2 0 0 0 0
       Tcp: RtoAlgorithm RtoMin RtoMax MaxConn ActiveOpens PassiveOpens AttemptFails EstabResets CurrEstab InSegs OutSegs RetransSegs InErrs OutRsts InCsumErrors
-      /proc/345/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
-      /proc/1/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 26 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
-      /proc/1/net/netstat:IpExt: 0 0 0 0 0 0 4200 2016 0 0 0 0 0 50 0 0 0 0
       /proc/1/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
-    uptime: 14431.57
+      Udp: InDatagrams NoPorts InErrors OutDatagrams RcvbufErrors SndbufErrors InCsumErrors IgnoredMulti MemErrors
+      /proc/1/net/snmp:Udp: 0 0 0 0 0 0 0 0 0
+      Six: Ip6InReceives Ip6InTooBigErrors Ip6InNoRoutes Ip6InAddrErrors Ip6OutForwDatagrams Ip6OutRequests Ip6OutDiscards Ip6OutNoRoutes Ip6ReasmTimeout Ip6ReasmReqds Ip6ReasmFails Ip6FragFails Icmp6InDestUnreachs Icmp6InPktTooBigs Icmp6OutPktTooBigs Udp6InDatagrams Udp6NoPorts Udp6InErrors Udp6OutDatagrams Udp6RcvbufErrors Udp6SndbufErrors Udp6InCsumErrors Udp6MemErrors
+      /proc/1/net/snmp6:Six: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/22/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/22/net/netstat:IpExt: 0 0 0 0 0 0 168 2016 0 0 0 0 0 2 0 0 0 0
+      /proc/22/net/snmp:Ip: 2 64 2 0 0 0 0 0 2 24 0 0 0 0 0 0 0 0 0 24
+      /proc/22/net/snmp:Icmp: 2 0 0 0 0 0 0 0 0 2 0 0 0 0 24 0 0 0 0 0 0 0 0 24 0 0 0 0 0
+      /proc/22/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
+      /proc/22/net/snmp:Udp: 0 0 0 0 0 0 0 0 0
+      /proc/22/net/snmp6:Six: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+    uptime: 853.52
   - text: |
-      4026532713 345 1
-      4026532638 1 6
+      4026532244 1
+      4026532435 22
 
-      TcpExt: SyncookiesSent SyncookiesRecv SyncookiesFailed EmbryonicRsts PruneCalled RcvPruned OfoPruned OutOfWindowIcmps LockDroppedIcmps ArpFilter TW TWRecycled TWKilled PAWSActive PAWSEstab BeyondWindow TSEcrRejected PAWSOldAck PAWSTimewait DelayedACKs DelayedACKLocked DelayedACKLost ListenOverflows ListenDrops TCPHPHits TCPPureAcks TCPHPAcks TCPRenoRecovery TCPSackRecovery TCPSACKReneging TCPSACKReorder TCPRenoReorder TCPTSReorder TCPFullUndo TCPPartialUndo TCPDSACKUndo TCPLossUndo TCPLostRetransmit TCPRenoFailures TCPSackFailures TCPLossFailures TCPFastRetrans TCPSlowStartRetrans TCPTimeouts TCPLossProbes TCPLossProbeRecovery TCPRenoRecoveryFail TCPSackRecoveryFail TCPRcvCollapsed TCPBacklogCoalesce TCPDSACKOldSent TCPDSACKOfoSent TCPDSACKRecv TCPDSACKOfoRecv TCPAbortOnData TCPAbortOnClose TCPAbortOnMemory TCPAbortOnTimeout TCPAbortOnLinger TCPAbortFailed TCPMemoryPressures TCPMemoryPressuresChrono TCPSACKDiscard TCPDSACKIgnoredOld TCPDSACKIgnoredNoUndo TCPSpuriousRTOs TCPMD5NotFound TCPMD5Unexpected TCPMD5Failure TCPSackShifted TCPSackMerged TCPSackShiftFallback TCPBacklogDrop PFMemallocDrop TCPMinTTLDrop TCPDeferAcceptDrop IPReversePathFilter TCPTimeWaitOverflow TCPReqQFullDoCookies TCPReqQFullDrop TCPRetransFail TCPRcvCoalesce TCPOFOQueue TCPOFODrop TCPOFOMerge TCPChallengeACK TCPSYNChallenge TCPFastOpenActive TCPFastOpenActiveFail TCPFastOpenPassive TCPFastOpenPassiveFail TCPFastOpenListenOverflow TCPFastOpenCookieReqd TCPFastOpenBlackhole TCPSpuriousRtxHostQueues BusyPollRxPackets TCPAutoCorking TCPFromZeroWindowAdv TCPToZeroWindowAdv TCPWantZeroWindowAdv TCPSynRetrans TCPOrigDataSent TCPHystartTrainDetect TCPHystartTrainCwnd TCPHystartDelayDetect TCPHystartDelayCwnd TCPACKSkippedSynRecv TCPACKSkippedPAWS TCPACKSkippedSeq TCPACKSkippedFinWait2 TCPACKSkippedTimeWait TCPACKSkippedChallenge TCPWinProbe TCPKeepAlive TCPMTUPFail TCPMTUPSuccess TCPDelivered TCPDeliveredCE TCPAckCompressed TCPZeroWindowDrop TCPRcvQDrop TCPWqueueTooBig TCPFastOpenPassiveAltKey TcpTimeoutRehash TcpDuplicateDataRehash TCPDSACKRecvSegs TCPDSACKIgnoredDubious TCPMigrateReqSuccess TCPMigrateReqFailure TCPPLBRehash TCPAORequired TCPAOBad TCPAOKeyNotFound TCPAOGood TCPAODroppedIcmps
-      /proc/345/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
-      IpExt: InNoRoutes InTruncatedPkts InMcastPkts OutMcastPkts InBcastPkts OutBcastPkts InOctets OutOctets InMcastOctets OutMcastOctets InBcastOctets OutBcastOctets InCsumErrors InNoECTPkts InECT1Pkts InECT0Pkts InCEPkts ReasmOverlaps
-      /proc/345/net/netstat:IpExt: 0 0 0 0 0 0 2016 4956 0 0 0 0 0 24 0 0 0 0
-      Tcp: RtoAlgorithm RtoMin RtoMax MaxConn ActiveOpens PassiveOpens AttemptFails EstabResets CurrEstab InSegs OutSegs RetransSegs InErrs OutRsts InCsumErrors
-      /proc/345/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
-      /proc/1/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 35 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
-      /proc/1/net/netstat:IpExt: 0 0 0 0 0 0 4956 2016 0 0 0 0 0 59 0 0 0 0
+      /proc/1/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 31 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/1/net/netstat:IpExt: 0 0 0 0 0 0 2772 168 0 0 0 0 0 33 0 0 0 0
+      /proc/1/net/snmp:Ip: 2 64 33 0 0 0 0 0 2 2 0 0 0 0 0 0 0 0 0 2
+      /proc/1/net/snmp:Icmp: 2 0 0 0 0 0 0 0 2 0 0 0 0 0 2 0 0 0 0 0 0 0 0 0 2 0 0 0 0
       /proc/1/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
-    uptime: 14434.57
-  units:
+      /proc/1/net/snmp:Udp: 0 0 0 0 0 0 0 0 0
+      /proc/1/net/snmp6:Six: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/22/net/netstat:TcpExt: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+      /proc/22/net/netstat:IpExt: 0 0 0 0 0 0 168 2772 0 0 0 0 0 2 0 0 0 0
+      /proc/22/net/snmp:Ip: 2 64 2 0 0 0 0 0 2 33 0 0 0 0 0 0 0 0 0 33
+      /proc/22/net/snmp:Icmp: 2 0 0 0 0 0 0 0 0 2 0 0 0 0 33 0 0 0 0 0 0 0 0 33 0 0 0 0 0
+      /proc/22/net/snmp:Tcp: 1 200 120000 -1 0 0 0 0 0 0 0 0 0 0 0
+      /proc/22/net/snmp:Udp: 0 0 0 0 0 0 0 0 0
+      /proc/22/net/snmp6:Six: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
+    uptime: 856.51
+  links:
   - text: |
-      manager sysv
-      ---
-    uptime: 14431.58
-  netns:
-  - text: "total 2\nunread \n4026532713 345 1\n4026532638 1 6\n\n/proc/345/stat:345 (ping) S 1 0 0 0 -1 4194560 250 0 0 0 0 0 0 0 20 0 1 0 1443106 5083136 577 18446744073709551615 94731941257216 94731941299193 140720703903728 0 0 0 0 0 8198 1 0 0 17 0 0 0 0 0 0 94731941322144 94731941337408 94732125216768 140720703912601 140720703912637 140720703912637 140720703913962 0\n/proc/345/cgroup:9:name=systemd:/\n/proc/345/cgroup:8:pids:/\n/proc/345/cgroup:7:blkio:/\n/proc/345/cgroup:6:freezer:/\n/proc/345/cgroup:5:devices:/\n/proc/345/cgroup:4:memory:/process_api/6bad1778525b4f885b9f37a8397a0bec\n/proc/345/cgroup:3:cpuset:/\n/proc/345/cgroup:2:cpuacct:/\n/proc/345/cgroup:1:cpu:/\n/proc/345/cgroup:0::/\n/proc/345/mountinfo:392 391 0:4 net:[4026532713] /run/netns/peer rw master:3 - nsfs nsfs rw\n/proc/1/stat:1 (sh) S 0 0 0 0 -1 4194560 128 25875 0 3 0 0 23 3 20 0 1 0 1441380 2654208 386 18446744073709551615 94287965937664 94287966014393 140732113521216 0 0 0 0 0 65538 1 0 0 17 1 0 0 0 0 0 94287966043696 94287966048832 94288594694144 140732113529511 140732113529535 140732113529535 140732113530860 0\n/proc/1/cgroup:9:name=systemd:/\n/proc/1/cgroup:8:pids:/\n/proc/1/cgroup:7:blkio:/\n/proc/1/cgroup:6:freezer:/\n/proc/1/cgroup:5:devices:/\n/proc/1/cgroup:4:memory:/process_api/6bad1778525b4f885b9f37a8397a0bec\n/proc/1/cgroup:3:cpuset:/\n/proc/1/cgroup:2:cpuacct:/\n/proc/1/cgroup:1:cpu:/\n/proc/1/cgroup:0::/\n/proc/1/mountinfo:251 250 0:4 net:[4026532713] /run/netns/peer rw shared:3 - nsfs nsfs rw\n/proc/1/stat:1 (sh) S 0 0 0 0 -1 4194560 128 25875 0 3 0 0 23 3 20 0 1 0 1441380 2654208 386 18446744073709551615 94287965937664 94287966014393 140732113521216 0 0 0 0 0 65538 1 0 0 17 1 0 0 0 0 0 94287966043696 94287966048832 94288594694144 140732113529511 140732113529535 140732113529535 140732113530860 0\n/proc/self/mountinfo:251 250 0:4 net:[4026532713] /run/netns/peer rw shared:3 - nsfs nsfs rw\n\n\n"
-    uptime: 14431.58
+      /proc/net/dev:Inter-|   Receive                                                |  Transmit
+      /proc/net/dev: face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo colls carrier compressed
+      /proc/net/dev:    lo:       0       0    0    0    0     0          0         0        0       0    0    0    0     0       0          0
+      /proc/net/dev:    a0:    2338      25    0    0    0     0          0         0      182       3    0    0    0     0       0          0
+      /proc/net/dev:    b0:     182       3    0    0    0     0          0         0      182       3    0    0    0     0       0          0
+      /sys/class/net/a0/uevent:INTERFACE=a0
+      /sys/class/net/a0/uevent:IFINDEX=2
+      /sys/class/net/a0/flags:0x1003
+      /sys/class/net/lo/uevent:INTERFACE=lo
+      /sys/class/net/lo/uevent:IFINDEX=1
+      /sys/class/net/lo/carrier_changes:0
+      /sys/class/net/b0/carrier_changes:2
+      /sys/class/net/lo/operstate:unknown
+      /sys/class/net/a0/carrier:1
+      /sys/class/net/lo/mtu:65536
+      /sys/class/net/b0/carrier:1
+      /sys/class/net/b0/uevent:INTERFACE=b0
+      /sys/class/net/b0/uevent:IFINDEX=3
+      /sys/class/net/a0/mtu:1500
+      /sys/class/net/lo/flags:0x9
+      /sys/class/net/lo/tx_queue_len:1000
+      /sys/class/net/b0/mtu:1500
+      /sys/class/net/a0/carrier_changes:2
+      /sys/class/net/lo/carrier:1
+      /sys/class/net/b0/flags:0x1003
+      /sys/class/net/b0/tx_queue_len:1000
+      /sys/class/net/a0/tx_queue_len:1000
+      /sys/class/net/a0/operstate:up
+      /sys/class/net/b0/operstate:up
+    uptime: 853.52
+  - text: |
+      /proc/net/dev:Inter-|   Receive                                                |  Transmit
+      /proc/net/dev: face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo colls carrier compressed
+      /proc/net/dev:    lo:       0       0    0    0    0     0          0         0        0       0    0    0    0     0       0          0
+      /proc/net/dev:    a0:    3220      34    0    0    0     0          0         0      182       3    0    0    0     0       0          0
+      /proc/net/dev:    b0:     182       3    0    0    0     0          0         0      182       3    0    0    0     0       0          0
+      /sys/class/net/lo/carrier_changes:0
+      /sys/class/net/b0/carrier_changes:2
+      /sys/class/net/a0/carrier_changes:2
+    uptime: 856.51
+  container_engine:
+  - text: ''
+    uptime: 853.52
+  routes:
+  - text: |
+      4026532244 1
+      4026532435 22
+
+      /proc/1/net/route:a0
+      /proc/1/net/route:b0
+      /proc/1/net/route:Iface
+      /proc/22/net/route:a1
+      /proc/22/net/route:b1
+      /proc/22/net/route:Iface
+    uptime: 853.52
   rp_filter:
   - text: |
-      in 4026532638
+      in 4026532244
       a0/rp_filter:0
-      all/rp_filter:2
-      b0/rp_filter:0
-      default/rp_filter:0
       lo/rp_filter:0
-    uptime: 14431.58
+      all/rp_filter:2
+      default/rp_filter:0
+      b0/rp_filter:0
+    uptime: 853.52
+  units:
+  - text: "way process 33 (sh) S 32 28 28 0 -1 4194368 86 60 0 0 0 0 0 0 39 19 1 0 85348 3301376 419 18446744073709551615 94217064042496 94217064119225 140725103327968 0 0 0 0 0 65536 1 0 0 17 0 0 0 0 0 0 94217064148528 94217064153664 94217507618816 140725103331772 140725103331775 140725103331775 140725103333356 0 \nway process 32 (sh) S 28 28 28 0 -1 4194368 112 0 0 0 0 0 0 0 20 0 1 0 85348 3031040 262 18446744073709551615 94217064042496 94217064119225 140725103327968 0 0 0 0 0 65536 1 0 0 17 1 0 0 0 0 0 94217064148528 94217064153664 94217507618816 140725103331772 140725103331775 140725103331775 140725103333356 0 \nway process 28 (sh) S 25 28 28 0 -1 4194304 157 129 0 0 0 0 0 0 20 0 1 0 85346 2818048 499 18446744073709551615 94217064042496 94217064119225 140725103327968 0 0 0 0 0 65536 1 0 0 17 0 0 0 0 0 0 94217064148528 94217064153664 94217507618816 140725103331772 140725103331775 140725103331775 140725103333356 0 \nway process 25 (netdiag) S 1 0 0 0 -1 4194304 26504 0 0 0 210 20 0 0 20 0 4 0 84657 371048448 30578 18446744073709551615 4321280 7148169 140732816223360 0 0 0 0 16781312 2 0 0 0 17 1 0 0 0 0 0 9723336 11027064 665567232 140732816226627 140732816226731 140732816226731 140732816228312 0 \nway process 1 (sh) S 0 0 0 0 -1 4194560 98 2634 0 0 0 0 4 1 20 0 1 0 84628 2654208 373 18446744073709551615 94290285428736 94290285505465 140736390771600 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94290285534768 94290285539904 94290733776896 140736390773151 140736390773194 140736390773194 140736390774764 0 \nway connection \nway netns 4026532244\nmanager sysv\n---\n"
+    uptime: 853.54
+  netns:
+  - text: "total 2 own 4026532244 \nunread \n4026532244 1 14\n4026532435 22 2\n\n/proc/1/stat:1 (sh) S 0 0 0 0 -1 4194560 98 2634 0 0 0 0 4 1 20 0 1 0 84628 2654208 373 18446744073709551615 94290285428736 94290285505465 140736390771600 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94290285534768 94290285539904 94290733776896 140736390773151 140736390773194 140736390773194 140736390774764 0\n/proc/1/mountinfo:238 237 0:7 net:[4026532435] /run/netns/p rw shared:8 - nsfs nsfs rw\n/proc/22/stat:22 (sleep) S 1 0 0 0 -1 4194560 208 0 0 0 0 0 0 0 20 0 1 0 84653 2990080 389 18446744073709551615 94282875613184 94282875631113 140726058011712 0 0 0 0 6 0 1 0 0 17 1 0 0 0 0 0 94282875645200 94282875646464 94283782578176 140726058015166 140726058015175 140726058015175 140726058016745 0\n/proc/22/mountinfo:129 127 0:7 net:[4026532435] /run/netns/p rw master:8 - nsfs nsfs rw\n/proc/1/stat:1 (sh) S 0 0 0 0 -1 4194560 98 2634 0 0 0 0 4 1 20 0 1 0 84628 2654208 373 18446744073709551615 94290285428736 94290285505465 140736390771600 0 0 0 0 0 65538 1 0 0 17 0 0 0 0 0 0 94290285534768 94290285539904 94290733776896 140736390773151 140736390773194 140736390773194 140736390774764 0\n/proc/self/mountinfo:238 237 0:7 net:[4026532435] /run/netns/p rw shared:8 - nsfs nsfs rw\n/proc/self/status:CapEff:\t000001fffeffffff\n\n\n"
+    uptime: 853.56
   sysctl_net:
-  - text: "in 4026532638\n/proc/sys/net/core/somaxconn:4096\n/proc/sys/net/core/rmem_max:4194304\n/proc/sys/net/core/wmem_max:4194304\n/proc/sys/net/ipv4/ip_local_port_range:32768\t60999\n/proc/sys/net/ipv4/tcp_abort_on_overflow:0\n/proc/sys/net/ipv4/tcp_fin_timeout:60\n/proc/sys/net/ipv4/tcp_keepalive_intvl:75\n/proc/sys/net/ipv4/tcp_keepalive_probes:9\n/proc/sys/net/ipv4/tcp_keepalive_time:7200\n/proc/sys/net/ipv4/tcp_max_syn_backlog:2048\n/proc/sys/net/ipv4/tcp_max_tw_buckets:131072\n/proc/sys/net/ipv4/tcp_rmem:4096\t131072\t33554432\n/proc/sys/net/ipv4/tcp_syncookies:1\n/proc/sys/net/ipv4/tcp_timestamps:1\n/proc/sys/net/ipv4/tcp_tw_reuse:2\n/proc/sys/net/ipv4/tcp_wmem:4096\t16384\t4194304\n/proc/sys/net/ipv4/conf/all/rp_filter:2\n/proc/sys/net/ipv4/conf/default/rp_filter:0\n/proc/sys/net/netfilter/nf_conntrack_count:0\n/proc/sys/net/netfilter/nf_conntrack_max:262144\n"
-    uptime: 14431.59
+  - text: "in 4026532244\n/proc/sys/net/core/somaxconn:4096\n/proc/sys/net/core/rmem_max:4194304\n/proc/sys/net/core/wmem_max:4194304\n/proc/sys/net/ipv4/ip_forward:0\n/proc/sys/net/ipv4/ip_local_port_range:32768\t60999\n/proc/sys/net/ipv4/tcp_abort_on_overflow:0\n/proc/sys/net/ipv4/tcp_fin_timeout:60\n/proc/sys/net/ipv4/tcp_keepalive_intvl:75\n/proc/sys/net/ipv4/tcp_keepalive_probes:9\n/proc/sys/net/ipv4/tcp_keepalive_time:7200\n/proc/sys/net/ipv4/tcp_max_syn_backlog:2048\n/proc/sys/net/ipv4/tcp_max_tw_buckets:131072\n/proc/sys/net/ipv4/tcp_mtu_probing:0\n/proc/sys/net/ipv4/tcp_rmem:4096\t131072\t33554432\n/proc/sys/net/ipv4/tcp_syncookies:1\n/proc/sys/net/ipv4/tcp_timestamps:1\n/proc/sys/net/ipv4/tcp_window_scaling:1\n/proc/sys/net/ipv4/tcp_tw_reuse:2\n/proc/sys/net/ipv4/tcp_wmem:4096\t16384\t4194304\n/proc/sys/net/ipv4/conf/all/rp_filter:2\n/proc/sys/net/ipv4/conf/default/rp_filter:0\n/proc/sys/net/ipv6/conf/all/forwarding:0\n/proc/sys/net/netfilter/nf_conntrack_buckets:262144\n/proc/sys/net/netfilter/nf_conntrack_count:0\n/proc/sys/net/netfilter/nf_conntrack_max:262144\n/proc/sys/net/netfilter/nf_conntrack_tcp_be_liberal:0\n"
+    uptime: 856.51
