@@ -34,6 +34,7 @@ from bot.engine.path.side_paths import inspect_hypervisors, inspect_side_paths
 from bot.engine.path.symptoms import dismiss_symptoms
 from bot.engine.path.vrrp import find_missed_failover
 from bot.probes.flow_attempts import KNOCKS, FlowAttemptsFacts
+from bot.probes.flow_filter import FlowFilterFacts
 from bot.probes.flow_route import FlowRouteFacts
 
 
@@ -52,7 +53,8 @@ async def investigate(
 
     If the attempts succeeded, only both ends are asked, unless `inspect_all` is set. `budget` further connections may
     be tried for comparison, or to see which firewall rule counts them. If `may_leave` allows, one may go to another
-    address of the name. Without `sample`, the other playbooks do not run.
+    address of the name. Without `sample`, the slow steps that cannot prove a cause are left out, such as the other
+    playbooks.
     """
     if attempts is NOT_REQUESTED:
         hops = [inspector.build_hop(step, attempts) for step in path.steps]
@@ -100,7 +102,8 @@ async def investigate(
         hops = _add_failing_hops(hops, await inspect_side_paths(inspector, search, hops, attempts))
     if may_send_burst and find_certain_cause(hops) is None:
         hops = [*hops, *await inspect_hypervisors(inspector, search, hops, attempts)]
-    hops = await _compare_connections(inspector, search, hops, budget, may_leave)
+    if sample or not _is_masqueraded(hops):  # behind SNAT, another origin can only add an observation
+        hops = await _compare_connections(inspector, search, hops, budget, may_leave)
     hops = await attach_defects(
         inspector, hops, await find_container_defects(inspector, search, hops, attempts), attempts
     )
@@ -175,6 +178,11 @@ async def _inspect_behind_listener(
     if is_closed and not found and len(hops) > 1:
         hops[-1:] = await inspector.run_other_playbooks(hops[-1:], FULL_WINDOW)
     return await attach_defects(inspector, hops, found, attempts)
+
+
+def _is_masqueraded(hops: Sequence[InspectedHop]) -> bool:
+    rules = hops[-1].facts("flow_filter", FlowFilterFacts)
+    return rules is not None and bool(rules.source_nat)
 
 
 def _has_several_addresses(client: RouteStep) -> bool:

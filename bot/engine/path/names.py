@@ -138,7 +138,7 @@ class LookupTracer:
         if is_cut_off and answer.server == EMBEDDED_DNS:  # it is silent because it waits for its upstream servers
             hops: Sequence[InspectedHop] = [self.inspector.build_hop(path.steps[0], NOT_REQUESTED, judge=False)]
         else:
-            path, hops = await self._inspect(path, answer, sample=not is_cut_off)
+            path, hops = await self._inspect(path, answer, sample=not is_cut_off and wrong_server is None)
         failure = FailedLookup(dns.name, answer.server)
         server = find_dns_host(path)
         forwarder = forwarder or (server.namespace if server else None)
