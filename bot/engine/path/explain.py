@@ -57,11 +57,7 @@ async def investigate(
     playbooks.
     """
     if attempts is NOT_REQUESTED:
-        hops = [inspector.build_hop(step, attempts) for step in path.steps]
-        path, hops = await stop_at_dataplane(inspector, search, path, hops)
-        if find_certain_cause(hops):
-            hops = await add_defects(inspector, search, hops, attempts)
-        return path, await inspector.run_other_playbooks(hops, SHORT_WINDOW)
+        return await _inspect_without_attempts(inspector, search, path)
     results = list_results(attempts)
     healthy = bool(results) and all(one.outcome in REACHED and one.milliseconds < SLOW_MS for one in results)
     large_lost = isinstance(attempts, FlowAttemptsFacts) and attempts.large == "lost"
@@ -112,6 +108,16 @@ async def investigate(
         hops = await inspector.run_other_playbooks(hops, FULL_WINDOW) if sample else hops
     hops = await attach_defects(inspector, hops, await find_missed_failover(inspector, search, hops), attempts)
     return path, dismiss_symptoms(hops)
+
+
+async def _inspect_without_attempts(
+    inspector: HopInspector, search: OwnerSearch, path: NetworkPath
+) -> tuple[NetworkPath, Sequence[InspectedHop]]:
+    hops = [inspector.build_hop(step, NOT_REQUESTED) for step in path.steps]
+    path, hops = await stop_at_dataplane(inspector, search, path, hops)
+    if find_certain_cause(hops):
+        hops = await add_defects(inspector, search, hops, NOT_REQUESTED)
+    return path, await inspector.run_other_playbooks(hops, SHORT_WINDOW)
 
 
 async def _compare_configuration(

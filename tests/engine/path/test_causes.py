@@ -73,6 +73,15 @@ async def test_one_fix_is_proposed_for_the_finding_of_the_host_at_fault(bots: Bo
     assert {one.cause_host for one in list_remote_symptoms(report.hosts[0])} == {"node"}
 
 
+async def test_drops_on_the_uplink_get_their_fix_only_from_a_trace(bots: Bots) -> None:
+    strict_uplink = "node: ip route add 10.66.1.0/24 via 10.66.4.1; echo 1 >/proc/sys/net/ipv4/conf/eth0/rp_filter"
+    report = await diagnose(bots, strict_uplink, GET)
+    assert list_roots(report) == [("node", "path-source-refused")]
+    [drops] = [one for host in report.hosts for one in host.findings if one.id == "rp-filter-drops"]
+    assert not drops.offers
+    assert [one.action for host in report.hosts for one in host.proposals] == ["sysctl.set"]
+
+
 async def test_forwarding_is_not_blamed_on_a_server_that_lost_its_address(bots: Bots) -> None:
     mac = bots.net.run("server", "ip -br link show eth0").split()[2]
     steps = (
