@@ -41,6 +41,8 @@ timeout_looks_like_gnu() { # guesses from the files, which saves starting timeou
 }
 detect_timeout() { # sets $timeout_command if timeout(1) supports --kill-after
   timeout_command= guessed=
+  # The timeout of uutils 0.0.30 never sends KILL to a process group, and waits for the command instead.
+  case $(timeout --version) in "timeout 0."*) return ;; esac
   case $(timeout --help) in *--kill-after*) timeout_command='timeout -k 1' ;; esac
 }
 # Runs all samples in one shell. Sets $completed to what it reported, and $alone if some sections may still have to run.
