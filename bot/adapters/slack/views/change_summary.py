@@ -53,13 +53,15 @@ def _describe_step(step: Change, whole: Change) -> Iterator[Element]:
     plan = step.plan
     if plan.does:
         yield text_line(text_run(end_sentence(plan.does), most=TEXT_LIMIT))
-    yield from _describe_commands((*plan.shown_steps, *plan.lasting), plan.told)
+    yield from _describe_commands(plan.shown_steps, plan.told)
     yield bullet_list(_list_safeguards(step, whole))
 
 
 def _list_safeguards(step: Change, whole: Change) -> Iterator[Element]:
     plan = step.plan
     results = [check for check in (*plan.verify, *plan.lasts) if check not in plan.precondition]
+    if plan.lasting:
+        yield from _label("Then made persistent", plan.summary)
     yield from _label("Checked before", _name_checks(plan.precondition))
     yield from _label("Checked after", _name_checks(results))
     yield from _label(f"{plan.risk.capitalize()} risk", plan.impact)
