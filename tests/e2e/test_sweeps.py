@@ -117,7 +117,7 @@ async def test_a_run_outlives_its_process_and_stays_one_message(
         await slack.command("alice", "netops", "/netdiag sweep fleet now")
         await slack.until(lambda: said(slack), 30)
         (begun,) = said(slack)
-        assert "in progress" in begun.text
+        assert "checked so far" in begun.text
         await command_done(tmp_path)
         process.send_signal(end)
         await process.wait()
@@ -130,14 +130,14 @@ async def test_a_run_outlives_its_process_and_stays_one_message(
     (told,) = said(slack)
     assert told.ts == begun.ts
     assert "The whole fleet" in str(told.blocks)
-    assert "in progress" not in told.text
+    assert "checked so far" not in told.text
     assert fire.attempt == 2
 
 
 async def test_a_plan_is_kept_by_itself_and_paused_at_a_word(slack: LocalSlack, tmp_path: Path) -> None:
     inventory(tmp_path / "inventory", slack, "every: 10s")
     async with served(slack, tmp_path, window=0.2):
-        await slack.until(lambda: len([one for one in said(slack) if "in progress" not in one.text]) > 1, 90)
+        await slack.until(lambda: len([one for one in said(slack) if "checked so far" not in one.text]) > 1, 90)
         await slack.command("alice", "netops", "/netdiag sweep fleet pause 2h the switches are exchanged")
         await slack.until(lambda: any("paused" in one.text.lower() for one in slack.ephemerals("alice")), 30)
         await slack.command("alice", "netops", "/netdiag sweeps")
