@@ -2,7 +2,8 @@
 
 Each row of `moved.tsv` has an old module or name, a tab, and its current location. Update the right side when you move
 it again. Names and submodules that moved with their module need no row. A removed module is created on import. A module
-that still exists, perhaps as a package, also resolves its old names. The demo keeps its own table.
+that still exists, perhaps as a package, also resolves its old names. `renames.py` does the same for members and
+parameters. The demo keeps its own tables.
 """
 
 import sys
@@ -16,28 +17,36 @@ from pathlib import Path
 from types import CodeType, ModuleType
 from typing import Any
 
-_TABLES = (Path(__file__).with_name("moved.tsv"), Path(__file__).parents[2] / "netdiag_demo" / "moved.tsv")
-MOVED: dict[str, str] = dict(line.split("\t") for table in _TABLES for line in table.read_text("utf-8").splitlines())
+from bot.compat.renames import add_old_names, parse_renames
+
+
+def _read_rows(table: str) -> list[str]:
+    directories = (Path(__file__).parent, Path(__file__).parents[2] / "netdiag_demo")
+    return [row for directory in directories for row in (directory / table).read_text("utf-8").splitlines()]
+
+
+MOVED: dict[str, str] = dict(row.split("\t") for row in _read_rows("moved.tsv"))
 """Maps `module` and `module:name` of earlier releases to their current locations."""
-_LISTED_MODULES = frozenset(key.partition(":")[0] for key in MOVED)
+RENAMED = parse_renames(_read_rows("renamed.tsv"))
+_LISTED_MODULES = frozenset(key.partition(":")[0] for key in MOVED) | RENAMED.keys()
 
 
 def _find_successor(module: str) -> str | None:
     """The current name of a module that has a row, or that moved with its package."""
     package, _, name = module.rpartition(".")
-    if module in MOVED or not isinstance(sys.modules.get(package), _GoneModule):
+    if module in MOVED or not isinstance(sys.modules.get(package), _RemovedModule):
         return MOVED.get(module)
-    today = import_module(str(_find_successor(package)))
-    successor = f"{today.__name__}.{name}"
-    return successor if hasattr(today, "__path__") and find_spec(successor) else None
+    current = import_module(str(_find_successor(package)))
+    successor = f"{current.__name__}.{name}"
+    return successor if hasattr(current, "__path__") and find_spec(successor) else None
 
 
 def _load_moved(module: str, name: str) -> Any:
     """Resolve an old name of `module`. Raises AttributeError if there is no such name."""
-    place, _, new_name = MOVED.get(f"{module}:{name}", f"{_find_successor(module)}:{name}").partition(":")
-    found = getattr(import_module(place), new_name)
-    warnings.warn(f"{module}.{name} is {place}.{new_name} now", DeprecationWarning, stacklevel=3)
-    return found
+    new_module, _, new_name = MOVED.get(f"{module}:{name}", f"{_find_successor(module)}:{name}").partition(":")
+    value = getattr(import_module(new_module), new_name)
+    warnings.warn(f"{module}.{name} is {new_module}.{new_name} now", DeprecationWarning, stacklevel=3)
+    return value
 
 
 def _moved_with_module(module: str, name: str) -> bool:
@@ -48,14 +57,14 @@ def _moved_with_module(module: str, name: str) -> bool:
     return not is_submodule and hasattr(import_module(MOVED[module]), name)
 
 
-class _GoneModule(ModuleType):
+class _RemovedModule(ModuleType):
     """A module of an earlier release that no longer has a file."""
 
     def __getattr__(self, name: str) -> Any:
         if name == "__all__":  # for `from module import *`
-            today = import_module(str(_find_successor(self.__name__)))
+            current = import_module(str(_find_successor(self.__name__)))
             renamed = [key.partition(":")[2] for key in MOVED if key.startswith(f"{self.__name__}:")]
-            return [one for one in (*getattr(today, name, vars(today)), *renamed) if not one.startswith("_")]
+            return [one for one in (*getattr(current, name, vars(current)), *renamed) if not one.startswith("_")]
         is_renamed, submodule = f"{self.__name__}:{name}" in MOVED, f"{self.__name__}.{name}"
         if name.startswith("__") or (not is_renamed and _find_successor(submodule)):  # the import system loads it
             raise AttributeError(f"module {self.__name__!r} has no attribute {name!r}")
@@ -66,7 +75,7 @@ class _ChangedModule(ModuleType):
     """A module that still exists. Importing a removed submodule must not shadow one of its old names."""
 
     def __setattr__(self, name: str, value: object) -> None:
-        if not isinstance(value, _GoneModule) or f"{self.__name__}:{name}" not in MOVED:
+        if not isinstance(value, _RemovedModule) or f"{self.__name__}:{name}" not in MOVED:
             super().__setattr__(name, value)
 
 
@@ -76,14 +85,16 @@ class _ChangedModuleLoader(SourceFileLoader):
     def exec_module(self, module: ModuleType) -> None:
         """Run the module, and add a `__getattr__` that tries the old names before the module's own."""
         super().exec_module(module)
-        name_of, own = module.__name__, module.__dict__.get("__getattr__")
+        add_old_names(module, RENAMED.get(module.__name__, {}))
+        module_name = module.__name__
+        original_getattr = module.__dict__.get("__getattr__")
 
         def find(name: str) -> Any:
-            if f"{name_of}:{name}" in MOVED or _moved_with_module(name_of, name):
-                return _load_moved(name_of, name)
-            if own is not None:
-                return own(name)
-            raise AttributeError(f"module {name_of!r} has no attribute {name!r}")
+            if f"{module_name}:{name}" in MOVED or _moved_with_module(module_name, name):
+                return _load_moved(module_name, name)
+            if original_getattr is not None:
+                return original_getattr(name)
+            raise AttributeError(f"module {module_name!r} has no attribute {name!r}")
 
         module.__dict__["__getattr__"] = find
         module.__class__ = _ChangedModule
@@ -105,7 +116,7 @@ class _MovedFinder(MetaPathFinder, Loader):
 
     def create_module(self, spec: ModuleSpec) -> ModuleType:
         """An empty module, whose names are resolved on access."""
-        return _GoneModule(spec.name)
+        return _RemovedModule(spec.name)
 
     def exec_module(self, module: ModuleType) -> None:
         """There is nothing to run."""

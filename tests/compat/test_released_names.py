@@ -14,6 +14,8 @@ from typing import Any
 import pytest
 from pydantic import BaseModel
 
+from bot.compat import RENAMED
+
 OWN = {"self", "cls"}
 VARIABLE = {inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD}
 RELEASES = sorted(Path(__file__).parent.glob("released-*.txt"))
@@ -48,13 +50,23 @@ def released(file: Path) -> dict[str, dict[str, list[str] | None]]:
     return modules
 
 
+def get_new_names(target: Any) -> dict[str, str]:
+    """The renamed parameters of a function, or the renamed members of a class and its bases."""
+    new_names = {}
+    for definition in getattr(target, "__mro__", [target]):
+        table = RENAMED.get(getattr(definition, "__module__", ""), {})
+        if renames := table.get(getattr(definition, "__qualname__", "")):
+            new_names |= renames.new_names
+    return new_names
+
+
 def found(module: Any, name: str) -> tuple[bool, Any]:
     """A name or `Class.member`. Fields without a default are no attributes of their class, only annotated there."""
     holder: Any = module
     for part in name.split("."):
         fields = {field for base in getattr(holder, "__mro__", ()) for field in inspect.get_annotations(base)}
         if not hasattr(holder, part):
-            return part in fields, None
+            return get_new_names(holder).get(part, part) in fields, None
         holder = getattr(holder, part)
     return True, holder
 
@@ -63,6 +75,7 @@ def broken_calls(function: Any, released_parameters: list[str]) -> Iterator[str]
     """What a call that was right then would stumble over today."""
     today = {name: one for name, one in inspect.signature(function).parameters.items() if name not in OWN}
     then = {word.strip("*="): word for word in released_parameters if word not in OWN}
+    then = {get_new_names(function).get(name, name): word for name, word in then.items()}
     by_place = [name for name, word in then.items() if word[0] != "*"]
     if by_place != [name for name, one in today.items() if one.kind is not one.KEYWORD_ONLY][: len(by_place)]:
         yield f"takes {', '.join(today)} by place, and took {', '.join(by_place)}"
@@ -90,6 +103,7 @@ def broken_constructor(model: type, name: str, released_names: Mapping[str, obje
     # The list has inherited fields under the base class, which is checked separately.
     inherited = {field for base in model.__mro__[1:] for field in inspect.get_annotations(base)}
     then = [member.removeprefix(f"{name}.") for member in released_names if member.startswith(f"{name}.")]
+    then = [get_new_names(model).get(member, member) for member in then]
     if not then:  # only re-exported here
         return
     yield from (f"{field} is new and has no default" for field in required if field not in {*then, *inherited})
