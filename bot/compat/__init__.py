@@ -64,7 +64,7 @@ class _RemovedModule(ModuleType):
         if name == "__all__":  # for `from module import *`
             current = import_module(str(_find_successor(self.__name__)))
             renamed = [key.partition(":")[2] for key in MOVED if key.startswith(f"{self.__name__}:")]
-            return [one for one in (*getattr(current, name, vars(current)), *renamed) if not one.startswith("_")]
+            return [item for item in (*getattr(current, name, vars(current)), *renamed) if not item.startswith("_")]
         is_renamed, submodule = f"{self.__name__}:{name}" in MOVED, f"{self.__name__}.{name}"
         if name.startswith("__") or (not is_renamed and _find_successor(submodule)):  # the import system loads it
             raise AttributeError(f"module {self.__name__!r} has no attribute {name!r}")
@@ -73,6 +73,16 @@ class _RemovedModule(ModuleType):
 
 class _ChangedModule(ModuleType):
     """A module that still exists. Importing a removed submodule must not shadow one of its old names."""
+
+    @property
+    def __all__(self) -> list[str]:
+        """What `from module import *` imports, including the old names of what was renamed in this module."""
+        prefix = f"{self.__name__}:"
+        names = list(vars(self).get("__all__") or (name for name in vars(self) if not name.startswith("_")))
+        for old, new in MOVED.items():
+            if old.startswith(prefix) and new.startswith(prefix):
+                names.append(old.removeprefix(prefix))
+        return names
 
     def __setattr__(self, name: str, value: object) -> None:
         if not isinstance(value, _RemovedModule) or f"{self.__name__}:{name}" not in MOVED:

@@ -9,12 +9,13 @@ from tests.compat.test_programs import run_python
 from tests.test_development import EXAMPLES, ROOT
 
 PAGE = (ROOT / "docs" / "reference" / "python-api.md").read_text("utf-8")
+EXPORTED = vars(api)["__all__"]  # the attribute also has the deprecated names
 
 
 def test_the_page_lists_exactly_the_exported_names_and_each_exists() -> None:
     listed = [name for cell in re.findall(r"^\| (`[^|]*)\|", PAGE, re.MULTILINE) for name in re.findall(r"\w+", cell)]
-    assert sorted(listed) == sorted(api.__all__)
-    assert [name for name in api.__all__ if not hasattr(api, name)] == []
+    assert sorted(listed) == sorted(EXPORTED)
+    assert [name for name in EXPORTED if not hasattr(api, name)] == []
 
 
 def test_the_examples_of_the_guide_import_only_the_api_and_each_other() -> None:
@@ -38,5 +39,5 @@ def test_a_plugin_loads_neither_the_application_nor_the_command_line(tmp_path: P
 def test_the_list_of_the_next_release_has_the_api_alone_with_its_signatures() -> None:
     module, *names = (line.strip() for line in list_names(ROOT))
     assert module == "bot.api"
-    assert {re.split(r"[.(]", name)[0] for name in names} == set(api.__all__)
+    assert {re.split(r"[.(]", name)[0] for name in names} == set(EXPORTED)
     assert {"select_hosts(inventory, target)", "Probe.script"} <= set(names)
