@@ -20,6 +20,7 @@ from bot.engine.sweep.scheduler import Scheduler
 from tests.fakes.approval import POLICY
 from tests.fakes.clock import FakeClock
 from tests.fakes.herald import FakeHerald
+from tests.fakes.history import MemoryHistory
 from tests.fakes.journal import MemoryJournal
 
 
@@ -128,8 +129,8 @@ class Mortal:
 class Keeping:
     """One process that runs sweeps over a shared store."""
 
-    history: Any
-    journal: Any
+    history: MemoryHistory
+    journal: MemoryJournal
     clock: FakeClock
     plans: FakePlans
     runs: FakeRuns
@@ -147,10 +148,10 @@ OWNERS = iter(range(1_000_000))
 
 
 def keeping(
-    history: Any,
+    history: MemoryHistory,
     clock: FakeClock,
     *sweeps: Sweep,
-    journal: Any = None,
+    journal: MemoryJournal = None,
     runs: FakeRuns | None = None,
     herald: SweepMessages | None = None,
 ) -> Keeping:

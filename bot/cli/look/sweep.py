@@ -7,7 +7,7 @@ from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 from rich.text import Text
@@ -42,6 +42,11 @@ from bot.core.text import format_count, sanitize_text
 from bot.core.timestamps import format_utc
 from bot.engine.ports.files import SweepConfigSource
 from bot.engine.ports.store import JournalDown
+from bot.settings import Settings
+
+if TYPE_CHECKING:
+    from bot.app import App
+    from bot.engine.sweep.commands import SweepCommands
 
 NEEDS_NAME = "missing sweep name: `netdiag sweep` lists them"
 
@@ -109,8 +114,8 @@ class _SweepsWithoutChannels:
 
 @asynccontextmanager
 async def _open_sweeps(
-    chosen: Any, name: str | None = None, *, create: bool = True
-) -> AsyncIterator[tuple[Any, Any, Standing]]:
+    chosen: Settings, name: str | None = None, *, create: bool = True
+) -> AsyncIterator[tuple["App", "SweepCommands", Standing]]:
     """Yield the application, the sweep commands and the current user. Without `create`, the store must exist.
 
     Raises ConfigError if sweeps.yaml is unusable, and RequestError for an unknown or invalid sweep.
@@ -128,7 +133,7 @@ async def _open_sweeps(
         yield app, SweepCommands(app.sweeping(NoSweepMessages())), await app.directory.standing(terminal_actor().key)
 
 
-async def _print_sweeps(chosen: Any, output: Format) -> int:
+async def _print_sweeps(chosen: Settings, output: Format) -> int:
     try:
         return await _print_sweeps_of(chosen, output)
     except NoStore as error:
@@ -137,7 +142,7 @@ async def _print_sweeps(chosen: Any, output: Format) -> int:
         return await _print_sweeps_of(chosen.model_copy(update={"state": Path(empty)}), output, create=True)
 
 
-async def _print_sweeps_of(chosen: Any, output: Format, *, create: bool = False) -> int:
+async def _print_sweeps_of(chosen: Settings, output: Format, *, create: bool = False) -> int:
     async with _open_sweeps(chosen, create=create) as (app, sweeps, _):
         overview = await sweeps.list()
         if output is Format.JSON:
@@ -147,7 +152,7 @@ async def _print_sweeps_of(chosen: Any, output: Format, *, create: bool = False)
     return EXIT_USAGE if overview.trouble else 0
 
 
-async def _pause_sweep(chosen: Any, name: str, seconds: int, why: str) -> int:
+async def _pause_sweep(chosen: Settings, name: str, seconds: int, why: str) -> int:
     async with _open_sweeps(chosen, name, create=False) as (_, sweeps, requester):
         line = await sweeps.pause(name, requester, seconds=seconds, why=why)
         until = format_utc(line.pause.until)
@@ -155,7 +160,7 @@ async def _pause_sweep(chosen: Any, name: str, seconds: int, why: str) -> int:
     return 0
 
 
-async def _resume_sweep(chosen: Any, name: str) -> int:
+async def _resume_sweep(chosen: Settings, name: str) -> int:
     async with _open_sweeps(chosen, name, create=False) as (_, sweeps, requester):
         line = await sweeps.resume(name, requester)
         ahead = f"; next run at {format_utc(line.next)}" if line.next else ""
@@ -163,7 +168,7 @@ async def _resume_sweep(chosen: Any, name: str) -> int:
     return 0
 
 
-async def _run_once(chosen: Any, name: str, output: Format) -> int:
+async def _run_once(chosen: Settings, name: str, output: Format) -> int:
     from bot.engine.sweep.claimed_run import execute_claimed_run  # noqa: PLC0415
 
     async with _open_sweeps(chosen, name) as (app, sweeps, requester):
@@ -185,7 +190,7 @@ async def _run_once(chosen: Any, name: str, output: Format) -> int:
         return digest_exit_status(done.digest)
 
 
-async def _run_on_schedule(chosen: Any, name: str, output: Format) -> int:
+async def _run_on_schedule(chosen: Settings, name: str, output: Format) -> int:
     from bot.engine.change.worker import is_other_worker_alive  # noqa: PLC0415
     from bot.engine.sweep.scheduler import Scheduler  # noqa: PLC0415
 
@@ -216,7 +221,7 @@ async def _run_on_schedule(chosen: Any, name: str, output: Format) -> int:
     return 0
 
 
-async def _stop_when_served(app: Any, name: str, stop: asyncio.Event) -> None:
+async def _stop_when_served(app: "App", name: str, stop: asyncio.Event) -> None:
     """Stop when a bot starts on this store, because it can post the digests and this process cannot."""
     from bot.engine.change.worker import HEARTBEAT_INTERVAL, is_other_worker_alive  # noqa: PLC0415
 
@@ -228,7 +233,7 @@ async def _stop_when_served(app: Any, name: str, stop: asyncio.Event) -> None:
                 return stop.set()
 
 
-async def _print_schedule(sweeps: Any, name: str) -> None:
+async def _print_schedule(sweeps: "SweepCommands", name: str) -> None:
     (line,) = [line for line in (await sweeps.list()).sweeps if line.sweep.name == name]
     if line.next is None:
         raise RequestError(f"{name} is disabled: `enabled: false` in {line.sweep.place}; --once runs it anyway")

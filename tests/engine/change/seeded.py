@@ -35,14 +35,14 @@ class Unreachable:
     observe = look = glance = run
 
 
-def make_bot() -> Any:
+def make_bot() -> ChangeService:
     clock, network = FakeClock(), Unreachable()
     inventory = Inventory(hosts={name: NODE.model_copy(update={"name": name}) for name in HOSTS})
     ports: Any = (MemoryJournal(clock), OnePolicy(), OneDirectory(), network, clock, inventory, {}, {}, network)
     return ChangeService(*ports, pause=0)
 
 
-def seed(bot: Any, made: Change | None = None, **fields: Any) -> ChangeRecord:
+def seed(bot: ChangeService, made: Change | None = None, **fields: Any) -> ChangeRecord:
     """Store a change that dave requested and bob approved, with the given fields."""
     made = made or change()
     vote = Vote(person="bob", actor=f"slack:{BOB}", at=at(0), why="INC-1")

@@ -22,6 +22,7 @@ from bot.engine.change.rollout import (
     propose_rollout,
     read_rollout,
 )
+from bot.engine.change.service import ChangeService
 from bot.engine.ports import value_kinds
 from tests.engine.change.seeded import FIXED, HOSTS, at, make_bot, seed
 from tests.fakes.approval import BOB, POLICY, change, plan
@@ -33,7 +34,7 @@ FAILED = {"state": ChangeState.FAILED, "reason": "a step failed"}
 ROLLED_BACK = FIXED | {"state": ChangeState.REVERTED, "reason": "rolled back"}
 
 
-def begin(bot: Any, states: list[dict[str, Any]], **stored: Any) -> ChangeRecord:
+def begin(bot: ChangeService, states: list[dict[str, Any]], **stored: Any) -> ChangeRecord:
     """Store a rollout to eight hosts, of which the first ones have these states."""
     others = [OtherHost(host=one.host, change=one.id, digest=one.digest, summary="", steps=()) for one in OTHERS]
     drafts = [one.model_dump(mode="json", by_alias=True) for one in OTHERS]

@@ -17,6 +17,7 @@ from bot.core.sweep.pause import find_sweep
 from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.schedule import due_times_between
 from bot.core.sweep.sweep import CronSchedule, IntervalSchedule, Overlap, Pause, StoppedSweep, Sweep
+from bot.engine.ports.store import FleetHistory
 from bot.engine.sweep import claimed_run as sweep_carry
 from bot.engine.sweep.scheduler import Scheduler
 from tests import phrases
@@ -41,8 +42,8 @@ def clock() -> FakeClock:
 class Place:
     """The store of runs and marks."""
 
-    history: Any
-    journal: Any
+    history: FleetHistory
+    journal: MemoryJournal
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
@@ -68,13 +69,13 @@ def history(place: Place) -> Any:
     return place.history
 
 
-async def states(history: Any, sweep: str = "fleet") -> dict[str, str]:
+async def states(history: FleetHistory, sweep: str = "fleet") -> dict[str, str]:
     """The phase of each run by its due time such as `09:15`, oldest first."""
     found = await history.fires(sweep, limit=1000)
     return {f"{fire.due:%H:%M}": str(fire.phase) for fire in reversed(found)}
 
 
-async def test_a_sweep_that_is_new_begins_with_its_next_run(history: Any, clock: FakeClock) -> None:
+async def test_a_sweep_that_is_new_begins_with_its_next_run(history: FleetHistory, clock: FakeClock) -> None:
     bot = keeping(history, clock, SWEEP)
     await bot.look()
     assert await states(history) == {}
@@ -118,7 +119,7 @@ async def test_the_past_is_made_coarser_without_a_pause_between(clock: FakeClock
         keeper.cancel()
 
 
-async def test_a_run_waits_for_its_jitter(history: Any, clock: FakeClock) -> None:
+async def test_a_run_waits_for_its_jitter(history: FleetHistory, clock: FakeClock) -> None:
     sweep = replace(SWEEP, jitter=300)
     bot = keeping(history, clock, sweep)
     await bot.look()
@@ -135,7 +136,7 @@ async def test_a_run_waits_for_its_jitter(history: Any, clock: FakeClock) -> Non
     assert begins > START + QUARTER
 
 
-async def test_what_was_missed_is_noted_and_the_newest_is_made_up_for(history: Any, clock: FakeClock) -> None:
+async def test_what_was_missed_is_noted_and_the_newest_is_made_up_for(history: FleetHistory, clock: FakeClock) -> None:
     bot = keeping(history, clock, SWEEP)
     await bot.look()
     clock.tick(3600 + 60)
@@ -145,7 +146,7 @@ async def test_what_was_missed_is_noted_and_the_newest_is_made_up_for(history: A
     assert first.why == phrases.MISSED_BOT_DOWN
 
 
-async def test_a_bot_that_was_away_for_a_month_notes_every_run(history: Any, clock: FakeClock) -> None:
+async def test_a_bot_that_was_away_for_a_month_notes_every_run(history: FleetHistory, clock: FakeClock) -> None:
     bot = keeping(history, clock, SWEEP)
     await bot.look()
     clock.tick(30 * 86_400)
@@ -162,7 +163,9 @@ async def test_a_bot_that_was_away_for_a_month_notes_every_run(history: Any, clo
         (3600, "the clock was set forward by 1 h, or this machine was suspended"),
     ],
 )
-async def test_a_clock_that_is_put_forward_is_blamed(history: Any, clock: FakeClock, step: int, why: str) -> None:
+async def test_a_clock_that_is_put_forward_is_blamed(
+    history: FleetHistory, clock: FakeClock, step: int, why: str
+) -> None:
     bot = keeping(history, clock, SWEEP)
     await bot.look()
     clock.tick(step)
@@ -172,7 +175,7 @@ async def test_a_clock_that_is_put_forward_is_blamed(history: Any, clock: FakeCl
     assert len(missed) == step // 900 - 1
 
 
-async def test_a_clock_that_ran_ahead_and_is_put_back_silences_nothing(history: Any, clock: FakeClock) -> None:
+async def test_a_clock_that_ran_ahead_and_is_put_back_silences_nothing(history: FleetHistory, clock: FakeClock) -> None:
     bot = keeping(history, clock, SWEEP)
     await bot.look()
     clock.tick(6 * 3600)
@@ -252,7 +255,7 @@ async def held(bot: Keeping, minutes: int) -> None:
     ],
 )
 async def test_a_run_that_is_due_while_one_goes_on_is_skipped_or_waits(
-    history: Any, clock: FakeClock, overlap: Overlap, wanted: dict[str, str]
+    history: FleetHistory, clock: FakeClock, overlap: Overlap, wanted: dict[str, str]
 ) -> None:
     bot = keeping(history, clock, replace(SWEEP, overlap=overlap))
     await bot.look()
@@ -262,7 +265,7 @@ async def test_a_run_that_is_due_while_one_goes_on_is_skipped_or_waits(
     assert skipped.why == f"the run of 09:15 UTC {phrases.RUN_OVERLAPS}"
 
 
-async def test_another_process_that_is_busy_counts_as_well(history: Any, clock: FakeClock) -> None:
+async def test_another_process_that_is_busy_counts_as_well(history: FleetHistory, clock: FakeClock) -> None:
     await history.claim(
         SweepRun("fleet", START, RunPhase.RUNNING, owner="other", beat=START + QUARTER, begun=START), lease=LEASE
     )
@@ -273,7 +276,7 @@ async def test_another_process_that_is_busy_counts_as_well(history: Any, clock: 
     assert await states(history) == {"09:00": "running", "09:15": "skipped"}
 
 
-async def test_of_two_that_begin_at_once_the_later_one_steps_back(history: Any, clock: FakeClock) -> None:
+async def test_of_two_that_begin_at_once_the_later_one_steps_back(history: FleetHistory, clock: FakeClock) -> None:
     bot = keeping(history, clock, SWEEP)
     first = await sweep_carry.claim_due_run(bot.bench, SWEEP, START)
     clock.tick(1)
@@ -282,7 +285,7 @@ async def test_of_two_that_begin_at_once_the_later_one_steps_back(history: Any, 
     assert await states(history) == {"09:00": "running", "09:15": "skipped"}
 
 
-async def test_a_run_that_somebody_asked_for_takes_no_due_one_away(history: Any, clock: FakeClock) -> None:
+async def test_a_run_that_somebody_asked_for_takes_no_due_one_away(history: FleetHistory, clock: FakeClock) -> None:
     bot = keeping(history, clock, SWEEP)
     await bot.look()
     clock.tick(880)
@@ -298,7 +301,7 @@ async def test_a_run_that_somebody_asked_for_takes_no_due_one_away(history: Any,
     assert await states(history) == {"09:14": "told", "09:15": "told"}
 
 
-async def test_a_second_run_at_once_is_refused_while_one_is_under_way(history: Any, clock: FakeClock) -> None:
+async def test_a_second_run_at_once_is_refused_while_one_is_under_way(history: FleetHistory, clock: FakeClock) -> None:
     bot = keeping(history, clock, SWEEP)
     await sweep_carry.claim_manual_run(bot.bench, SWEEP)
     with pytest.raises(RequestError, match="a run of fleet is in progress"):
@@ -335,7 +338,9 @@ async def test_a_process_that_dies_at_any_moment_of_a_run_leaves_it_to_the_next(
     assert len(attempts) <= 2
 
 
-async def test_a_run_whose_process_is_gone_is_taken_over_once_its_lease_is_over(history: Any, clock: FakeClock) -> None:
+async def test_a_run_whose_process_is_gone_is_taken_over_once_its_lease_is_over(
+    history: FleetHistory, clock: FakeClock
+) -> None:
     await history.claim(SweepRun("fleet", START, RunPhase.RUNNING, owner="gone", beat=START, begun=START), lease=LEASE)
     bot = keeping(history, clock, SWEEP)
     clock.tick(LEASE - 1)
@@ -348,7 +353,7 @@ async def test_a_run_whose_process_is_gone_is_taken_over_once_its_lease_is_over(
 
 
 async def test_a_process_that_ends_in_order_leaves_its_run_to_be_taken_up_at_once(
-    history: Any, clock: FakeClock
+    history: FleetHistory, clock: FakeClock
 ) -> None:
     bot = keeping(history, clock, SWEEP)
     await bot.look()
@@ -367,7 +372,9 @@ async def test_a_process_that_ends_in_order_leaves_its_run_to_be_taken_up_at_onc
     assert after.runs.begun == [("fleet", START + QUARTER, 2)]
 
 
-async def test_a_run_that_kills_its_process_each_time_is_given_up_and_told(history: Any, clock: FakeClock) -> None:
+async def test_a_run_that_kills_its_process_each_time_is_given_up_and_told(
+    history: FleetHistory, clock: FakeClock
+) -> None:
     await history.claim(SweepRun("fleet", START, RunPhase.RUNNING, owner="a", beat=START, begun=START), lease=LEASE)
     for owner in ("b", "c"):
         clock.tick(LEASE + 1)
@@ -383,7 +390,9 @@ async def test_a_run_that_kills_its_process_each_time_is_given_up_and_told(histo
     assert message.title == "Sweep fleet failed"
 
 
-async def test_a_run_of_a_sweep_that_left_the_plan_is_written_down_as_failed(history: Any, clock: FakeClock) -> None:
+async def test_a_run_of_a_sweep_that_left_the_plan_is_written_down_as_failed(
+    history: FleetHistory, clock: FakeClock
+) -> None:
     await history.claim(SweepRun("old", START, RunPhase.RUNNING, owner="gone", beat=START), lease=LEASE)
     clock.tick(LEASE + 1)
     await keeping(history, clock, SWEEP).look()
@@ -392,7 +401,7 @@ async def test_a_run_of_a_sweep_that_left_the_plan_is_written_down_as_failed(his
 
 
 async def test_a_digest_that_the_chat_did_not_take_is_told_later_and_holds_up_no_run(
-    history: Any, clock: FakeClock
+    history: FleetHistory, clock: FakeClock
 ) -> None:
     bot = keeping(history, clock, SWEEP)
     bot.runs.deaf = True
@@ -410,7 +419,7 @@ async def test_a_digest_that_the_chat_did_not_take_is_told_later_and_holds_up_no
 
 
 async def test_a_run_that_was_taken_over_ends_here(
-    history: Any, clock: FakeClock, monkeypatch: pytest.MonkeyPatch
+    history: FleetHistory, clock: FakeClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(sweep_carry, "HEARTBEAT_INTERVAL", 0.001)
     bot = keeping(history, clock, SWEEP)
@@ -437,7 +446,7 @@ async def test_a_run_that_was_taken_over_ends_here(
     ],
 )
 async def test_a_run_that_fails_is_told_once_and_takes_no_other_with_it(
-    history: Any, clock: FakeClock, fault: Exception, why: str
+    history: FleetHistory, clock: FakeClock, fault: Exception, why: str
 ) -> None:
     well = replace(SWEEP, name="well")
     bot = keeping(history, clock, SWEEP, well)
@@ -461,7 +470,7 @@ async def test_a_run_that_fails_is_told_once_and_takes_no_other_with_it(
 
 
 async def test_a_channel_that_is_slow_to_hear_of_a_failure_holds_up_no_run(
-    history: Any, clock: FakeClock, monkeypatch: pytest.MonkeyPatch
+    history: FleetHistory, clock: FakeClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bot, asked, heard, say = keeping(history, clock, SWEEP), asyncio.Event(), asyncio.Event(), FakeHerald.say
 
@@ -486,7 +495,9 @@ async def test_a_channel_that_is_slow_to_hear_of_a_failure_holds_up_no_run(
     assert {fire.told for fire in await history.fires("fleet", phases=[RunPhase.FAILED])} == {True}
 
 
-async def test_a_run_that_hangs_is_given_up(history: Any, clock: FakeClock, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_a_run_that_hangs_is_given_up(
+    history: FleetHistory, clock: FakeClock, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(sweep_carry, "GRACE", 0.01)
     bot = keeping(history, clock, replace(SWEEP, timeout=0))
     bot.runs.gate = asyncio.Event()
@@ -537,7 +548,7 @@ async def test_a_store_that_goes_away_during_a_run_has_it_run_again(clock: FakeC
 # --- pauses and schedule changes -------------------------------------------------------------------------------------
 
 
-async def test_a_pause_passes_runs_over_until_it_ends(history: Any, clock: FakeClock) -> None:
+async def test_a_pause_passes_runs_over_until_it_ends(history: FleetHistory, clock: FakeClock) -> None:
     bot = keeping(history, clock, SWEEP)
     await bot.look()
     await history.pause(Pause("fleet", "alice", "switches", START + timedelta(minutes=40)))
@@ -549,7 +560,7 @@ async def test_a_pause_passes_runs_over_until_it_ends(history: Any, clock: FakeC
 
 
 async def test_a_schedule_that_changes_counts_from_now_and_what_the_old_one_left_is_noted(
-    history: Any, clock: FakeClock
+    history: FleetHistory, clock: FakeClock
 ) -> None:
     bot = keeping(history, clock, SWEEP)
     await bot.look()
@@ -563,7 +574,7 @@ async def test_a_schedule_that_changes_counts_from_now_and_what_the_old_one_left
     assert (await states(history))["10:00"] == "told"
 
 
-async def test_a_sweep_that_is_switched_off_misses_nothing(history: Any, clock: FakeClock) -> None:
+async def test_a_sweep_that_is_switched_off_misses_nothing(history: FleetHistory, clock: FakeClock) -> None:
     bot = keeping(history, clock, SWEEP)
     await bot.look()
     bot.plans.sweeps = [replace(SWEEP, enabled=False)]
@@ -578,7 +589,7 @@ async def test_a_sweep_that_is_switched_off_misses_nothing(history: Any, clock: 
     assert list((await states(history)).values()) == ["told"]
 
 
-async def test_a_mark_that_cannot_be_read_is_begun_anew(history: Any, clock: FakeClock) -> None:
+async def test_a_mark_that_cannot_be_read_is_begun_anew(history: FleetHistory, clock: FakeClock) -> None:
     bot = keeping(history, clock, SWEEP)
     await bot.journal.replace("sweep", "fleet", {"mark": "yesterday"})
     await bot.look()
@@ -596,7 +607,7 @@ class RealClock(FakeClock):
 
 
 async def test_the_loop_wakes_when_a_run_is_due_and_takes_a_new_plan(
-    history: Any, monkeypatch: pytest.MonkeyPatch
+    history: FleetHistory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bot = keeping(history, RealClock(), replace(SWEEP, when=IntervalSchedule(1)))
     done = asyncio.Queue[SweepRun]()
@@ -614,7 +625,7 @@ async def test_the_loop_wakes_when_a_run_is_due_and_takes_a_new_plan(
     assert not bot.scheduler.running
 
 
-async def test_a_terminal_keeps_only_its_own_sweep(history: Any, clock: FakeClock) -> None:
+async def test_a_terminal_keeps_only_its_own_sweep(history: FleetHistory, clock: FakeClock) -> None:
     bot = keeping(history, clock, SWEEP, replace(SWEEP, name="other"))
     bot.scheduler.only = "other"
     await bot.look()
